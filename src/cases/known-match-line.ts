@@ -1,5 +1,5 @@
 import { diagnoseNoEffect, findRootCause } from '../core/diagnosis.js'
-import type { KnownMatch } from '../core/known.js'
+import { type KnownMatch, LOSS_EXTENTS } from '../core/known.js'
 import { DATA_EFFECTS } from '../core/mismatch-code.js'
 import { VALUE_FORMATS } from '../core/value-format.js'
 import { MISMATCH_KINDS, type MismatchKind } from '../core/verdict.js'
@@ -9,7 +9,7 @@ import { readOneLine } from './one-line-text.js'
 
 /** One pair such as `oracle=differential` or `skeleton="SELECT ..."`. A quoted value is a JSON string. */
 const PAIR =
-  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|effect|cause)=("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"]+)(?:[ \t]+|$)/y
+  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|effect|cause|lost|running|exact)=("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"]+)(?:[ \t]+|$)/y
 
 export const ANY_STATEMENT = 'any'
 
@@ -19,9 +19,11 @@ export function readMatch(text: string): KnownMatch | undefined {
   const kinds = pairs && readKinds(pairs.get('kind') ?? '')
   const skeleton = pairs?.get('skeleton')?.trim()
   if (!pairs || !kinds || skeleton === undefined) return undefined
-  const { kind: _, types, uses, format: named, effect: given, ...texts } = Object.fromEntries(pairs)
+  const { kind: _, types, uses, running, ...rest } = Object.fromEntries(pairs)
+  const { format: named, effect: given, lost: extent, ...texts } = rest
+  const lost = LOSS_EXTENTS.find((one) => one === extent)
   const effect = DATA_EFFECTS.find((one) => one === given)
-  if (effect !== given) return undefined
+  if (effect !== given || lost !== extent) return undefined
   const format = VALUE_FORMATS.find((one) => one === named)
   if (format !== named || (texts.cause !== undefined && !isCause(texts.cause))) return undefined
   // A mismatch between concurrent clients has no single statement, so its skeleton is empty.
@@ -33,7 +35,9 @@ export function readMatch(text: string): KnownMatch | undefined {
     skeleton,
     ...(format && { format }),
     ...(effect && { effect }),
-    ...(types !== undefined && { types: splitTypes(types) }),
+    ...(lost && { lost }),
+    ...(running !== undefined && { running: splitList(running) }),
+    ...(types !== undefined && { types: splitList(types) }),
     ...(uses !== undefined && { uses: uses.split(' ').filter((use) => use !== '') }),
   }
 }
@@ -63,7 +67,7 @@ function readKinds(text: string): KnownMatch['kinds'] | undefined {
   return kinds.every((kind): kind is MismatchKind => kind !== undefined) ? kinds : undefined
 }
 
-function splitTypes(text: string): readonly string[] {
+function splitList(text: string): readonly string[] {
   return splitAtCommas(tokenize(text))
     .map((tokens) =>
       tokens
@@ -88,6 +92,9 @@ export function printMatch(match: KnownMatch): string {
     after,
     effect: match.effect,
     cause: match.cause,
+    lost: match.lost,
+    running: match.running?.join(', '),
+    exact: match.exact,
   }
   return [
     ...(oracle === undefined ? [] : [`oracle=${oracle}`]),

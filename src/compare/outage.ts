@@ -4,6 +4,7 @@ import type { StepRecord } from '../core/history.js'
 import type { AnyMismatch } from '../core/mismatch-code.js'
 import { isNotListening, type Outcome } from '../core/outcome.js'
 import type { Mismatch } from '../core/verdict.js'
+import { statementKind } from '../sql/statement-kind.js'
 import type { Described } from './describe.js'
 import { latestOf } from './waits.js'
 
@@ -41,7 +42,10 @@ export function outageIn(
   // A full server keeps its sessions and responds again later. A cluster node may have been down
   // before the case started.
   const sinceNs = all.find(isUnanswered)?.completedNs ?? (nodeCount === 1 && lastNs)
-  const down = sinceNs && all.find((one) => isDown(one) && one.completedNs > sinceNs)
+  const down =
+    (sinceNs && all.find((one) => isDown(one) && one.completedNs > sinceNs)) ||
+    // The server may be back before any client logs in again.
+    all.find(({ outcome }) => outcome?.kind === 'unknown' && outcome.isServerDown)
   if (down) return buildOutageMismatch('crash', { code: 'outage-exit', summary: ENDS }, down, all)
   const silent = all.filter((one) => one.completedNs > lastNs)
   const login = silent.find((one) => isLogin(one) && one.invokedNs > lastNs)
@@ -59,6 +63,12 @@ export function hasNodeFault(events: readonly ClientEvent[]): boolean {
 /** Whether a mismatch concerns the whole server rather than one statement's result. */
 export function isOutage(mismatch: AnyMismatch): boolean {
   return mismatch.code?.startsWith('outage-') === true
+}
+
+/** Lists the kinds of the statements that were sent and got no response. */
+export function listKindsInFlight(events: readonly ClientEvent[]): readonly string[] {
+  const unanswered = listRequests(events).filter((one) => isUnanswered(one) && isSent(one))
+  return [...new Set(unanswered.map(({ sql = '' }) => statementKind(sql)))].sort()
 }
 
 /** Lists the clients' requests, except those that goldeneye itself aborted. */
@@ -109,6 +119,10 @@ function isUnanswered(request: Request): boolean {
   return request.outcome?.kind === 'unknown' && !isLogin(request)
 }
 
+function isSent({ outcome }: Request): boolean {
+  return outcome?.kind !== 'unknown' || outcome.isSent !== false || outcome.isInvalidated === true
+}
+
 function isLogin({ sql, outcome }: Request): boolean {
   return sql === undefined || (outcome?.kind === 'unknown' && outcome.isOpened === false)
 }
@@ -133,8 +147,6 @@ function buildOutageMismatch(
   proof: Request,
   all: readonly Request[],
 ): Mismatch {
-  const isSent = ({ outcome }: Request) =>
-    outcome?.kind !== 'unknown' || outcome.isSent !== false || outcome.isInvalidated
   const before = all.filter((one) => isSent(one) && one.invokedNs < proof.completedNs)
   const last = new Map([proof, ...before].map((one) => [one.session, one]))
   const running = [...last.values()].filter(isUnanswered).slice(0, STATEMENTS_SHOWN_MAX)

@@ -39,9 +39,14 @@ export interface Diagnosed {
   readonly diagnosis?: string
   /** Set if the diagnosis is that a statement has no effect. */
   readonly noEffect?: NoEffect
+  /** The statements that had no effect. */
+  readonly ignored?: readonly string[]
 }
 
-export function diagnoseNoEffect(kind: string, isRepeated = false): Required<Diagnosed> {
+export function diagnoseNoEffect(
+  kind: string,
+  isRepeated = false,
+): Required<Omit<Diagnosed, 'ignored'>> {
   const diagnosis = `${isRepeated ? 'a second' : 'an earlier'} ${kind} has no effect`
   return { diagnosis, noEffect: { kind, isRepeated } }
 }

@@ -81,4 +81,13 @@ export interface KnownMatch {
    * For wrong rows after several steps, it covers only those.
    */
   readonly cause?: string
+  /** What a lost connection took with it. `connection` does not cover `server`. */
+  readonly lost?: LossExtent
+  /** For an outage: the kinds of statement that were in flight. It covers an outage with one of them in flight. */
+  readonly running?: readonly string[]
+  /** A hash of the reduced case and its wrong result. The match covers only a finding with this hash. */
+  readonly exact?: string
 }
+
+export const LOSS_EXTENTS = ['connection', 'server'] as const
+export type LossExtent = (typeof LOSS_EXTENTS)[number]

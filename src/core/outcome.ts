@@ -134,6 +134,8 @@ export interface Unknown extends Response {
   readonly isSent?: false
   /** The endpoint still listens, but its database is invalidated until it restarts. */
   readonly isInvalidated?: true
+  /** For a lost connection: whether the whole server went down with it. Absent if that is unknown. */
+  readonly isServerDown?: boolean
   /** False if the session could not be opened, so no statement is to blame. */
   readonly isOpened?: false
   /** goldeneye stopped reading, and closed a server's connection, because the result exceeded its memory limit. */

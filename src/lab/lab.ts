@@ -137,7 +137,10 @@ export class Lab implements LabOfNodes {
   died(): readonly Pick<NodeReport, 'name' | 'reason'>[] {
     return this.nodes
       .filter((node) => node.processId === undefined && !this.stoppedOnPurpose.has(node))
-      .map(({ name, failure: reason }) => ({ name, reason }))
+      .map(({ name, failure, exitSignal }) => ({
+        name,
+        reason: failure ?? (exitSignal && `node ${name} of the lab died of ${exitSignal}`),
+      }))
   }
 
   status(): Promise<readonly NodeReport[]> {

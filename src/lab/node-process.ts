@@ -43,6 +43,8 @@ export class NodeProcess {
   isPaused = false
   /** Whether it was ever paused or down. */
   hasFailed = false
+  /** The signal that ended its last process. */
+  exitSignal: string | undefined
   /** The reason, if the node failed to start. */
   failure: string | undefined
   /** The number of the software version. An upgrade increments it. */
@@ -93,7 +95,8 @@ export class NodeProcess {
     child.stderr?.on('data', (chunk) => {
       stderr = (stderr + String(chunk)).slice(-STDERR_LENGTH_MAX)
     })
-    child.once('exit', () => {
+    child.once('exit', (_, signal) => {
+      this.exitSignal = signal ?? undefined
       this.forgetProcess()
       this.hasFailed = true
       this.lab.ended(this)

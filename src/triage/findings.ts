@@ -165,7 +165,7 @@ export class Findings {
 
   /** Starts a new case. Connections lost from now on are attributed to it. */
   begin(from: CaseId): void {
-    this.losses.begin(from)
+    this.losses.from = from
     if (this.options.isFile) this.file = from
   }
 
@@ -344,7 +344,7 @@ export class Findings {
       return cause
     } catch (error) {
       // The mismatch gets another turn, or is reported unreduced.
-      if (!this.losses.isInvestigated) this.queue.add(waiting)
+      if (!this.losses.investigated) this.queue.add(waiting)
       if (error instanceof DeadlinePassed) return undefined
       throw error
     }
@@ -418,7 +418,7 @@ export class Findings {
     // The reruns of a regression may meet old crashes, which must not become findings.
     const settings = {
       ...(difference.regressionGroup ? options.settings : this.settings),
-      keepsLostCommits: this.losses.isInvestigated,
+      keepsLostCommits: this.losses.investigated !== undefined,
     }
     // A half-finished reduction of a known difference would fail a run that should pass.
     const decidesVerdict = this.count === 0 && (!known.isEmpty || baseline !== undefined)

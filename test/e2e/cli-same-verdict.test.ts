@@ -397,8 +397,8 @@ describe('a server that goes down between cases', () => {
   })
 
   test.each([
-    [['replay', 'files/a.sql'], 3],
-    [['corpus', 'check', 'files/a.sql'], 3],
+    [['replay', 'files/a.sql'], 1],
+    [['corpus', 'check', 'files/a.sql'], 1],
     [['check', 'files/a.sql'], 1],
   ])('fails %j if it goes down after its last response', async (command, code) => {
     const place = createProject(files)
@@ -426,7 +426,7 @@ describe('a server that goes down between cases', () => {
     await expectExit(place, replay, 0)
     const goDown = crashInCleanup('stopListening')
     relay.rewrite = (sql, crash) => goDown(closeSession(sql, crash), crash)
-    expect(await expectExit(place, replay, 3)).toContain('went down after the last case')
+    expect(await expectExit(place, replay, 1)).toContain('went down after the last case')
   })
 
   test('fails check if it stays down after the last case, although a closed connection was recorded', async () => {

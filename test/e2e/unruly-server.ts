@@ -43,6 +43,8 @@ export interface UnrulyOptions {
   readonly at: RegExp
   /** How many times the trigger must match before the server misbehaves. Defaults to 1. */
   readonly fromTime?: number
+  /** It misbehaves only that one time. */
+  readonly isOnce?: boolean
   /** Omits the SQLSTATE from all errors, which gives goldeneye a mismatch to triage. */
   readonly lacksSqlstate?: boolean
   /** A crashed server comes back after this delay. By default it stays down. */
@@ -167,7 +169,9 @@ export class UnrulyServer {
       if (this.isStuck && bytes.toString('latin1', 0, 1) === 'Q') return void client.destroy()
       if (!this.options.at.test(bytes.toString('latin1'))) return void server.write(bytes)
       this.times += 1
-      if (this.times < (this.options.fromTime ?? 1)) return void server.write(bytes)
+      const { fromTime = 1, isOnce } = this.options
+      if (this.times < fromTime || (isOnce && this.times > fromTime))
+        return void server.write(bytes)
       isMisbehaving = true
       this.misbehave(client, server, bytes)
     })

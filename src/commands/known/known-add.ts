@@ -8,15 +8,16 @@ import { loadConfig } from '../../config/config.js'
 import { resolveReportsFolder } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
-import { OUTAGE_ORACLE } from '../../core/verdict.js'
+import { statementsOf } from '../../core/plan.js'
 import { buildTitle } from '../../report/headline/headline.js'
 import { printLine, printStderrLine } from '../../report/terminal/lines.js'
-import { coversDifference } from '../../triage/excuse/known/covers.js'
 import { expandSpellings } from '../../triage/excuse/known/known-case.js'
 import { mayDependOnEarlierSteps } from '../../triage/excuse/known/known-differences.js'
 import { isExpired } from '../../triage/excuse/known/known-events.js'
 import { loadKnown } from '../../triage/excuse/known/load.js'
+import { coversByEntry, showsIgnored } from '../../triage/excuse/known/own-case.js'
 import { buildCaseSlug, slugify } from '../../triage/group/identity/case-name.js'
+import { listPrograms } from '../../triage/group/identity/difference-key.js'
 import { writeCase } from '../corpus/corpus-folder.js'
 import {
   loadOnlyCase,
@@ -79,15 +80,21 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
   }
   const known = buildKnownCase(found, metadata, flags)
   const { change, skeleton, shows, after, edge, effect } = known.header.known.match
-  const there = accepted
-    .flatMap(expandSpellings)
-    .find(
-      ({ known: { match } }) =>
-        coversDifference(match, found.sighting) &&
-        (match.after ?? after) === after &&
-        (match.effect ?? effect) === effect &&
-        match.cause === found.cause,
+  const key = { ...found.sighting, programs: listPrograms(found.case.plan) }
+  const there = accepted.flatMap(expandSpellings).find((one) => {
+    const { match } = one.known
+    return (
+      coversByEntry(one, key) &&
+      (match.after ?? after) === after &&
+      (match.effect ?? effect) === effect &&
+      match.cause === found.cause &&
+      (!found.cause ||
+        showsIgnored(
+          one,
+          statementsOf(found.case.plan).map(({ sql }) => sql),
+        ))
     )
+  })
   if (there) {
     printLine(`this is already a known difference: ${there.file}`)
     const { issue, reason } = there.known
@@ -107,19 +114,13 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
     )
   if (edge !== undefined)
     printStderrLine(`this known difference accepts only values of this class: ${edge}`)
-  if (found.cause)
-    printStderrLine(`this known difference accepts every mismatch with this cause: ${found.cause}`)
   const isOfQuery = !after && !cause && !known.plan.clients && found.stepIndex !== undefined
   if (isOfQuery && mayDependOnEarlierSteps(known.header.known.match, known.plan))
     printStderrLine(
       `this known difference accepts "${shows ?? 'wrong rows'}" at every ${skeleton}, even if a different bug causes it`,
     )
-  if (skeleton === ANY_STATEMENT && !found.cause && found.sighting.oracle !== OUTAGE_ORACLE)
+  if (skeleton === ANY_STATEMENT && !found.cause)
     printStderrLine(`this known difference accepts "${change ?? shows}" in every statement`)
-  if (found.sighting.oracle === OUTAGE_ORACLE)
-    printStderrLine(
-      `regardless of which statements are running, this known difference accepts that ${shows}`,
-    )
   if (isOfQuery && known.header.repeat)
     printStderrLine(
       `this difference may be flaky; at any statement other than ${skeleton} it is reported as a new finding`,

@@ -1,7 +1,10 @@
 import { parseCase } from '../../cases/case-file.js'
+import { ANY_STATEMENT } from '../../cases/known-match-line.js'
 import type { Case } from '../../core/case.js'
 import { findRootCause } from '../../core/diagnosis.js'
 import type { Known, KnownMatch } from '../../core/known.js'
+import { isDataMismatch } from '../../core/severity.js'
+import { isUnspecificChange } from '../../core/symptom.js'
 import type { TargetFacts } from '../../core/target.js'
 import { MISMATCH_KINDS } from '../../core/verdict.js'
 import type { FindingSummary } from '../../report/findings.js'
@@ -13,6 +16,7 @@ import { skeleton } from '../../sql/skeleton.js'
 import { buildCauseMatch } from '../../triage/excuse/known/cause-match.js'
 import type { KnownCase } from '../../triage/excuse/known/known-case.js'
 import { migrateKnown } from '../../triage/excuse/known/load.js'
+import { hashExactCase } from '../../triage/excuse/known/own-case.js'
 import { buildSystematicMatch } from '../../triage/excuse/known/systematic-match.js'
 import {
   type DifferenceKey,
@@ -39,7 +43,7 @@ export function readRunAsKnownCases(folder: string): readonly KnownCase[] {
     // A mismatch that did not reproduce is not evidence.
     if (!observation || (status === 'unconfirmed' && observed === undefined)) return []
     const metadata = { issue: `in ${folder}, too`, reason: buildTitle(finding), applies: [] }
-    const whole = buildKnownCase(observation, metadata)
+    const whole = buildKnownCase(observation, metadata, { reduced: finding.mismatch })
     const { known } = whole.header
     return [{ name: id, file: `${folder}/findings/${id}/case.sql`, known, case: whole }]
   })
@@ -74,7 +78,7 @@ export type KnownMetadata = Pick<Known, 'issue' | 'reason' | 'owner' | 'expires'
 export function buildKnownCase(
   found: ObservedDifference,
   metadata: KnownMetadata,
-  flags: { readonly anyTypes?: boolean } = {},
+  flags: { readonly anyTypes?: boolean; readonly reduced?: FindingSummary['mismatch'] } = {},
 ) {
   const { case: whole, sighting, profile, isUpgrade, answers } = found
   const { oracle, kind, types, shows, format, limit, edge, effect } = sighting
@@ -99,7 +103,14 @@ export function buildKnownCase(
     ...(effect && { effect }),
     ...(!isUpgrade && buildAfterWriteMatch(found)),
   }
-  const match = found.cause === undefined ? seen : { ...seen, cause: found.cause }
+  const { lost, running } = sighting
+  const match: KnownMatch = {
+    ...seen,
+    ...(found.cause !== undefined && { cause: found.cause }),
+    ...(lost && { lost }),
+    ...(running && { running }),
+    ...(flags.reduced && narrowToCase(seen, found, flags.reduced)),
+  }
   const { applies = [{ about: 'profile', names: [profile] } as const] } = metadata
   const known = {
     ...metadata,
@@ -108,6 +119,18 @@ export function buildKnownCase(
     ...(answers.length > 0 && { answers }),
   }
   return { ...whole, header: { ...whole.header, oracle, kind, known } }
+}
+
+/** Nobody has reviewed the findings of a baseline run, so a symptom that many bugs share does not identify one. */
+function narrowToCase(
+  match: KnownMatch,
+  { case: { plan }, sighting: { kind, symptom, change, limit }, cause }: ObservedDifference,
+  reduced: FindingSummary['mismatch'],
+): Pick<KnownMatch, 'change' | 'exact'> {
+  if (match.skeleton === ANY_STATEMENT || match.after || cause || plan.clients) return {}
+  if (kind === 'outcome') return { change }
+  const isVague = kind === 'value' ? isUnspecificChange(symptom.change) : isDataMismatch(kind)
+  return isVague && !limit?.startsWith('about') ? { exact: hashExactCase(plan, reduced) } : {}
 }
 
 /**

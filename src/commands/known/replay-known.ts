@@ -103,7 +103,7 @@ async function replayOne(
   const trial = await both.tryCase({ header: { repeat }, plan }, stillDiffers)
   const update = findEntryUpdate(known, trial, both.opened.sides.profile)
   if (!update || !writeEntryUpdate(known, update)) return classify(trial)
-  const what = update.match ? 'error class' : 'finding id'
+  const what = update.match ? 'match line' : 'finding id'
   return { shows: 'differs', detail: `still differs; updated its ${what}, so commit the file` }
 }
 

@@ -5,12 +5,14 @@ import type { KnownMatch } from '../../core/known.js'
 import type { Profile } from '../../core/profile.js'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
+import { isUnanswered } from '../../execute/both-sides/unanswered.js'
 import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { classifySqlstate } from '../../targets/postgres-protocol/sqlstate.js'
 import { coversDifference } from '../../triage/excuse/known/covers.js'
 import { expandSpellings, type KnownCase } from '../../triage/excuse/known/known-case.js'
 import type { CaseDifference } from '../../triage/group/case-difference.js'
 import { listCaseDifferences } from '../../triage/group/differences.js'
+import { formatExactSymptom } from '../../triage/group/identity/difference-key.js'
 import { collectFindingFacts } from '../../triage/group/identity/finding-facts.js'
 import { listIdStages } from '../../triage/group/identity/fingerprint.js'
 
@@ -30,9 +32,32 @@ export function findEntryUpdate(
   const covered = all.filter(({ key }) =>
     expandSpellings(entry).some(({ known }) => coversDifference(known.match, key)),
   )
-  const [match] = covered.length > 0 ? [] : all.flatMap((one) => reclassifyError(entry, one) ?? [])
+  const [match] =
+    covered.length > 0
+      ? narrowMatch(entry.known.match, covered)
+      : all.flatMap((one) => reclassifyError(entry, one) ?? [])
   const [id] = covered.flatMap((one) => refineId(entry, one, profile) ?? [])
   return match || id ? { match, id } : undefined
+}
+
+/** An entry may lack the code, the class of the missing error or the extent of the loss that its case shows. */
+function narrowMatch(match: KnownMatch, covered: readonly CaseDifference[]): readonly KnownMatch[] {
+  const all = covered.map(({ key }) => {
+    const isVague =
+      match.shows && (key.code || (isUnanswered({ mismatch: key.kind }) && !match.lost))
+    const shows = isVague ? formatExactSymptom(key) : match.shows
+    const isOfStatement = !match.lost && key.lost === 'server'
+    const skeleton = isOfStatement ? key.skeleton : match.skeleton
+    return {
+      ...match,
+      skeleton,
+      shows,
+      lost: match.lost ?? key.lost,
+      running: match.running ?? key.running,
+    }
+  })
+  const lines = new Set(all.map(printMatch))
+  return lines.size === 1 && !lines.has(printMatch(match)) ? all : []
 }
 
 /** An entry may name an error by its SQLSTATE, although the server's message wraps DuckDB's, which now gives the class. */

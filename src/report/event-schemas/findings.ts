@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { LOSS_EXTENTS } from '../../core/known.js'
 import { DATA_EFFECTS } from '../../core/mismatch-code.js'
 import { VALUE_FORMATS } from '../../core/value-format.js'
 import { anomalyFields } from '../mismatch-facts.js'
@@ -136,6 +137,8 @@ export const findingClosed = z.object({
       effect: z.enum(DATA_EFFECTS).optional(),
       change: z.string().optional(),
       uses: listOf(z.string()).optional(),
+      lost: z.enum(LOSS_EXTENTS).optional(),
+      running: listOf(z.string()).optional(),
     })
     .optional(),
   /**

@@ -1,17 +1,22 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { parseCase } from '../../cases/case-file.js'
+import { TargetLost } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
-import { LIVENESS_PAUSE_MS } from '../../core/liveness-check.js'
+import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../../core/liveness-check.js'
+import { statement } from '../../core/statement.js'
 import type { RunEvent } from '../../report/events.js'
 import { listSeenKnownDifferences, summarizeKnown } from '../../report/known.js'
 import { summarizeRun } from '../../report/summary.js'
 import { moveToAddress } from '../../targets/postgres-protocol/cluster-nodes.js'
 import { pingEndpoint } from '../../targets/postgres-protocol/connection/ping.js'
+import { buildEarlyFindings, buildInternalLoss } from '../../triage/confirm/lost-connection.js'
+import { buildTrialSettings } from '../build-trial-settings.js'
 import type { RunEnd } from '../loop/pipeline.js'
 import type { OpenedSides } from '../open-targets/sides.js'
 import type { RunRecord } from './run-record.js'
 
 const PING_TIMEOUT_MS = 2_000
+const ALL_DOWN = 'it went down after the last case'
 
 /** Waits a moment, because a server may crash after its last response. Returns undefined if every node listens then. */
 export async function describeLateCrash({
@@ -32,10 +37,13 @@ export async function describeLateCrash({
   const downAt = pings.indexOf('absent')
   if (downAt < 0) return undefined
   const isWhole = pings.every((presence) => presence === 'absent')
-  return `${isWhole ? 'it' : `its node ${nodes[downAt]}`} went down after the last case`
+  return isWhole ? ALL_DOWN : `its node ${nodes[downAt]} went down after the last case`
 }
 
-/** Ends a run as lost if a node went down after the last case, unless the run has a finding or that case has a known crash. */
+/**
+ * Ends a run as lost if a node went down after the last case, unless the run has a finding or that case has a known
+ * crash. If no node is left, that is a finding.
+ */
 export async function checkForLateCrash(
   end: RunEnd,
   { opened, record }: { readonly opened: OpenedSides; readonly record: RunRecord },
@@ -44,7 +52,14 @@ export async function checkForLateCrash(
   if (!reason) return end
   const { events } = record
   if (summarizeRun(events).exitCode === EXIT.findings || endsWithKnownCrash(events)) return end
-  return { kind: 'lost', target: opened.sides.subject.facts.name, reason }
+  const { sides } = opened
+  const lost = new TargetLost(sides.subject.facts.name, reason)
+  const closed = { kind: 'unknown', reason: 'connection-lost', detail: reason } as const
+  const losses = reason === ALL_DOWN ? [buildInternalLoss([statement(LIVENESS_CHECK)], closed)] : []
+  const settings = buildTrialSettings(PING_TIMEOUT_MS)
+  for (const event of await buildEarlyFindings(losses, lost, { sides, settings }))
+    record.emit(event)
+  return { kind: 'lost', target: lost.target, reason }
 }
 
 function endsWithKnownCrash(events: readonly RunEvent[]): boolean {
@@ -54,7 +69,8 @@ function endsWithKnownCrash(events: readonly RunEvent[]): boolean {
       event.type !== 'known-matched' ||
       (event.workload === last?.workload && event.index === last.index),
   )
-  return listSeenKnownDifferences(summarizeKnown(withoutOtherCases)).some(
-    (one) => one.case && parseCase(one.case, one.name).header.kind === 'crash',
-  )
+  return listSeenKnownDifferences(summarizeKnown(withoutOtherCases)).some((one) => {
+    const { kind, known } = one.case ? parseCase(one.case, one.name).header : {}
+    return kind === 'crash' && known?.match.lost !== 'connection'
+  })
 }

@@ -335,6 +335,8 @@ class Opener {
       onActed: (name) => void (role === 'subject' && this.acted.add(name)),
       care: {
         ...(role === 'subject' ? { ...this.care, restart, onCrash } : { over: this.care.over }),
+        // A connection that the baseline closes does not excuse a crash of the subject.
+        ...(role === 'baseline' && { onCrash: () => undefined }),
         awayMsMax: this.specs.waitMs,
       },
       onSecret: (secret) => {
@@ -352,7 +354,9 @@ class Opener {
       if (!this.referenceIncidents.has(incident.kind)) this.report(incident)
       this.referenceIncidents.add(incident.kind)
     } else {
-      this.disturbedAtNs.push(clock.nowNs())
+      // No process sends itself SIGKILL. Any other death, and a restart after it, is the subject's own.
+      if (this.disturbedAtNs.length > 0 || incident.detail.includes('SIGKILL'))
+        this.disturbedAtNs.push(clock.nowNs())
       this.report(incident)
     }
   }

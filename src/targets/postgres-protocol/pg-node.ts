@@ -464,22 +464,25 @@ export class PgNode {
   }
 
   /**
-   * Call it when a session has lost its connection. Reports a crash if the idle internal connection ends
-   * at the same moment, which shows even if the server is back at once. Without that connection, or
-   * behind a pooler, nothing is known.
+   * Call it when a session has lost its connection. Returns whether the server has crashed: the idle internal
+   * connection ends at the same moment, which shows even if the server is back at once. Without that connection,
+   * or behind a pooler, only a server that no longer listens is known to have crashed.
    */
-  async detectCrash(): Promise<void> {
+  async detectCrash(): Promise<boolean | undefined> {
     const { link, settings } = this
-    if (!link || link.isLost || this.pooler || this.mayFail || !settings.onCrash) return
+    if (this.mayFail || !settings.onCrash) return undefined
+    if (!link || link.isLost || this.pooler) return (await this.isDown()) || undefined
     const lostMs = performance.now()
     if (link.death === undefined && !link.isReleased) {
       const asked = link.query('SELECT 1', this.limits)
-      await Promise.race([asked, pause(CRASH_WINDOW_MS)])
+      if ((await Promise.race([asked, pause(CRASH_WINDOW_MS)]))?.kind === 'rows') return false
     }
     const isTogether = Math.abs((link.diedAtMs ?? Infinity) - lostMs) <= CRASH_WINDOW_MS
     const isExplained =
       link.isReleased || this.over.aborted || /idle|time-?out/i.test(link.death ?? '')
-    if (isTogether && !isExplained) settings.onCrash()
+    if (!isTogether || isExplained) return (await this.isDown()) || undefined
+    settings.onCrash()
+    return true
   }
 
   private async isDown(): Promise<boolean> {

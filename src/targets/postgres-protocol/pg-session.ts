@@ -57,8 +57,8 @@ export interface PgSessionHost {
   readonly resetSql?: readonly string[]
   readonly onClose: () => void
   readonly isServing?: ResponseWait['isServing']
-  /** Called if the server closes the connection during a statement. */
-  readonly onLost?: () => Promise<void>
+  /** Called if the server closes the connection during a statement. Returns `Unknown.isServerDown`. */
+  readonly onLost?: () => Promise<boolean | undefined>
   /** Called if a statement got no response in time, and may still be running. */
   readonly onTimeout?: () => void
   /** Called with the final SQL of each statement, before it is sent. */
@@ -250,8 +250,11 @@ export class PgSession implements Session {
       : response)
     if (reply.outcomes.some(isTimeout)) this.host.onTimeout?.()
     const last = reply.outcomes.at(-1)
-    if (wasOpen && last?.kind === 'unknown' && last.reason === 'connection-lost' && !this.isCut)
-      await this.host.onLost?.()
+    if (wasOpen && last?.kind === 'unknown' && last.reason === 'connection-lost' && !this.isCut) {
+      const isServerDown = await this.host.onLost?.()
+      if (isServerDown !== undefined)
+        return { ...reply, outcomes: reply.outcomes.with(-1, { ...last, isServerDown }) }
+    }
     const crash = await detectInvalidation(last, (sql) => link.query(sql, within))
     if (crash) return { outcomes: [...reply.outcomes.slice(0, -1), crash], status: undefined }
     this.remember(wire, reply)

@@ -14,20 +14,16 @@ import {
   type MismatchSignature,
 } from '../group/identity/signature.js'
 import { findFailedControl } from './control.js'
-import { rerun } from './reruns.js'
+import { rerun, type Tally, tally } from './reruns.js'
 
 /** How often a finding reproduced in reruns, and what the other reruns showed. */
-export interface ReproductionCounts {
-  readonly seen: number
-  readonly of: number
+export interface ReproductionCounts extends Tally {
   /** The distinct outcomes of the other reruns: `both sides agree`. */
   readonly instead: readonly string[]
   readonly last: Pick<FoundMismatch, 'trial' | 'mismatch'> | undefined
   /** Why the reruns confirm nothing, if a control failed after them. */
   readonly failedControl?: string
 }
-
-type Odds = Pick<ReproductionCounts, 'seen' | 'of'>
 
 export interface ConfirmOptions {
   readonly settings: TrialSettings
@@ -49,48 +45,42 @@ export async function countRuns(
   sides: Sides,
   { settings, oracles, times, shouldStop = () => false }: ConfirmOptions,
 ): Promise<ReproductionCounts> {
-  const instead = new Set<string>()
-  let [seen, of, hung] = [0, 0, 0]
-  let last: ReproductionCounts['last']
-  const run = async (): Promise<Trial> => {
+  const run = async (): Promise<Rerun> => {
     const trial = await tryPlan(plan, sides, oracles, settings)
-    // A rerun whose response the time limit cut off does not show that the bug is gone.
-    if (wasCutOff(trial) && !findReproducedMismatch(trial, signature)) throw new Interrupted()
-    return trial
-  }
-  const count = async (): Promise<true | undefined> => {
-    // If time runs out or the target is lost, the earlier runs still count.
-    const trial = of === 0 ? await run() : await ignoreLossOrInterrupt(run)
-    if (!trial) return undefined
-    of += 1
     const mismatch = findReproducedMismatch(trial, signature)
-    if (mismatch) {
-      seen += 1
-      last = { trial, mismatch }
-    } else instead.add(describeOutcomeOf(trial))
-    if (!mismatch && hasOtherHang(trial, signature)) hung += 1
-    return true
+    if (mismatch) return { shown: { trial, mismatch } }
+    // A rerun whose response the time limit cut off does not show that the bug is gone.
+    if (wasCutOff(trial)) throw new Interrupted()
+    return { instead: describeOutcomeOf(trial), hasHung: hasOtherHang(trial, signature) }
   }
-  await rerun(count, {
-    runsMax: times,
-    // Stop after the first reproduced hang, because each one costs a full timeout.
-    isDecided: () =>
-      (signature.mismatch === 'hang' && seen > 0) || (of >= RUNS_MIN && shouldStop()),
-  })
-  const shown = last
-  const failedControl =
-    shown &&
-    ((await ignoreLossOrInterrupt(async () => [
-      await findFailedControl(shown, sides, settings),
-    ])) ?? [NO_CONTROL])[0]
+  // If time runs out or the target is lost, the earlier runs still count.
+  const all = await rerun<Rerun>(
+    (done) => (done.length === 0 ? run() : ignoreLossOrInterrupt(run)),
+    {
+      runsMax: times,
+      // Stop after the first reproduced hang, because each one costs a full timeout.
+      isDecided: (done) =>
+        (signature.mismatch === 'hang' && done.some(({ shown }) => shown)) ||
+        (done.length >= RUNS_MIN && shouldStop()),
+    },
+  )
+  const last = all.findLast(({ shown }) => shown)?.shown
+  const control = async () => [last && (await findFailedControl(last, sides, settings))]
+  const [failedControl] = (await ignoreLossOrInterrupt(control)) ?? [NO_CONTROL]
   // Discount runs that hung: an occasional hang does not make the server's other bugs flaky.
+  const counted = last ? all.filter(({ hasHung }) => !hasHung) : all
   return {
-    seen,
-    of: seen > 0 ? of - hung : of,
-    instead: [...instead],
+    ...tally(counted, ({ shown }) => shown),
+    instead: [...new Set(all.flatMap(({ instead }) => instead ?? []))],
     last,
     ...(failedControl && { failedControl }),
   }
+}
+
+interface Rerun {
+  readonly shown?: ReproductionCounts['last']
+  readonly instead?: string
+  readonly hasHung?: boolean
 }
 
 function wasCutOff({ evidence }: Trial): boolean {
@@ -104,16 +94,13 @@ function hasOtherHang({ evidence }: Trial, sought: MismatchSignature): boolean {
   return !isUnanswered(sought) && records.some(({ outcomes }) => outcomes.some(isTimeout))
 }
 
-export function mergeCounts(
-  one: ReproductionCounts,
-  other: ReproductionCounts,
-): ReproductionCounts {
+export function mergeCounts(...all: readonly ReproductionCounts[]): ReproductionCounts {
   return {
-    seen: one.seen + other.seen,
-    of: one.of + other.of,
-    instead: [...new Set([...one.instead, ...other.instead])],
-    last: other.last ?? one.last,
-    failedControl: other.failedControl ?? one.failedControl,
+    seen: all.reduce((sum, { seen }) => sum + seen, 0),
+    of: all.reduce((sum, { of }) => sum + of, 0),
+    instead: [...new Set(all.flatMap(({ instead }) => instead))],
+    last: all.findLast(({ last }) => last)?.last,
+    failedControl: all.findLast(({ failedControl }) => failedControl)?.failedControl,
   }
 }
 
@@ -140,7 +127,7 @@ const OFTEN_ENOUGH = 0.2
  * Returns how many runs a candidate gets before it is rejected, so that 95% of the candidates with
  * this reproduction rate are accepted.
  */
-export function computeRequiredAttempts({ seen, of }: Odds): number {
+export function computeRequiredAttempts({ seen, of }: Tally): number {
   if (seen === 0 || seen >= of) return 1
   return Math.ceil(Math.log(MISS_PROBABILITY) / Math.log(1 - seen / of))
 }
@@ -153,16 +140,16 @@ const RAREST = { seen: 1, of: 50 }
  * upward, because measuring starts with a failing run. Concurrent clients need only a few runs,
  * because each run sends many statements.
  */
-export function repeatFor({ seen, of }: Odds, plan: Plan): number {
+export function repeatFor({ seen, of }: Tally, plan: Plan): number {
   return computeRequiredAttempts(seen < of && !plan.clients ? RAREST : { seen, of: of + 1 })
 }
 
-export function isRare({ seen, of }: Odds): boolean {
+export function isRare({ seen, of }: Tally): boolean {
   return seen < RARE_RATE * of
 }
 
 /** Whether a smaller case still reproduces often enough to continue reducing from it. */
-export function isOftenEnough(smaller: Odds, before: Odds): boolean {
+export function isOftenEnough(smaller: Tally, before: Tally): boolean {
   const [now, then] = [smaller, before].map(({ seen, of }) => (of === 0 ? 1 : seen / of))
   return (now ?? 0) >= Math.min(then ?? 0, Math.max(OFTEN_ENOUGH, KEPT_SHARE * (then ?? 0)))
 }

@@ -1,4 +1,3 @@
-import { isOutage } from '../../compare/outage.js'
 import type { Concurrent } from '../../core/history.js'
 import type { CaseId, Plan } from '../../core/plan.js'
 import { mismatchesIn } from '../../core/verdict.js'
@@ -13,7 +12,7 @@ import { listRounds, reduceSeries } from '../reduce/plans/fault-series.js'
 import { countRuns, mergeCounts, type ReproductionCounts } from './confirm.js'
 import type { Investigation, InvestigationResult } from './investigation.js'
 import { buildObserved } from './observed.js'
-import { findDoubt, isConfirmed } from './reruns.js'
+import { findDoubt, isConfirmed, judgeReruns, rerun, type Tally } from './reruns.js'
 
 const NOT_REPEATED = 'no rerun finished'
 
@@ -79,12 +78,13 @@ async function confirmRun(
 ): Promise<InvestigationResult> {
   const plan = appendOracleQuery(found, concurrent)
   const { oracle, mismatch } = found
-  const runs = await repeatConcurrentRun(plan, found, sides, investigation)
-  if (runs.failedControl) return buildObserved(found, { sides, from, observed: runs.failedControl })
-  const reruns = { ...runs, seen: runs.seen - 1, of: runs.of - 1 }
-  // An outage that does not recur may have been an operator's restart. An internal error is always
-  // a server bug.
-  const doubt = findDoubt(oracle, isOutage(mismatch) && mismatch.code !== 'outage-invalidated')
+  // A busy machine can cause a freeze, but no crash.
+  const doubt = findDoubt(oracle, mismatch.code === 'outage-freeze')
+  const reruns = await repeatConcurrentRun(plan, found, sides, investigation)
+  const { failedControl } = reruns
+  if (failedControl) return buildObserved(found, { sides, from, observed: failedControl })
+  // The original run counts too, because no two runs are alike.
+  const runs = { ...reruns, seen: reruns.seen + 1, of: reruns.of + 1 }
   if (doubt === 'timing' && !isConfirmed(doubt, reruns)) {
     const reason =
       runs.of === 1
@@ -99,9 +99,8 @@ async function confirmRun(
 }
 
 /**
- * Repeats a concurrent run. The original run counts too, because a lost acknowledged commit is
- * proof by itself and no two runs are alike. A run with injected faults takes half a minute, so
- * after one reproduction the remaining runs are limited to the reduction budget.
+ * Repeats a concurrent run. A run with injected faults takes half a minute, so after one reproduction
+ * the remaining runs are limited to the reduction budget.
  */
 async function repeatConcurrentRun(
   plan: Plan,
@@ -109,24 +108,25 @@ async function repeatConcurrentRun(
   sides: Sides,
   investigation: Investigation,
 ): Promise<ReproductionCounts> {
-  const { signal, confirm, nowMs, reduceBudgetMs } = investigation
+  const { signal, confirm, nowMs, reduceBudgetMs, settings } = investigation
   const signature = buildMismatchSignature(found, sides.profile)
   const deadlineMs = nowMs() + reduceBudgetMs
-  let runs: ReproductionCounts = { seen: 1, of: 1, instead: [], last: undefined }
-  const isEnough = () =>
-    found.oracle.needsRepetition ? runs.seen < runs.of : runs.seen > 1 && nowMs() > deadlineMs
-  while (runs.of <= confirm && !signal.aborted && !isEnough()) {
+  const run = async (): Promise<ReproductionCounts | undefined> => {
     const startedMs = nowMs()
     const once = { ...investigation, times: 1 }
     const again = await ignoreLossOrInterrupt(() => countRuns(plan, signature, sides, once))
     // A series that the time limit has shortened says nothing against the finding.
     const isShortened =
-      listRounds(plan).length > 0 &&
-      investigation.settings.isTimeUp?.(computeWrapUpMs(nowMs() - startedMs))
-    if (!again || (isShortened && again.seen === 0)) break
-    runs = mergeCounts(runs, again)
+      listRounds(plan).length > 0 && settings.isTimeUp?.(computeWrapUpMs(nowMs() - startedMs))
+    return isShortened && again?.seen === 0 ? undefined : again
   }
-  return runs
+  const isEnough = (now: Tally): boolean =>
+    found.oracle.needsRepetition
+      ? judgeReruns('timing', now, confirm) !== 'open'
+      : now.seen > 0 && nowMs() > deadlineMs
+  const isDecided = (done: readonly ReproductionCounts[]): boolean =>
+    signal.aborted || isEnough(mergeCounts(...done))
+  return mergeCounts(...(await rerun(run, { runsMax: confirm, isDecided })))
 }
 
 /**

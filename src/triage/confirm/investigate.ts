@@ -46,11 +46,11 @@ import type {
 } from './investigation.js'
 import { buildObserved } from './observed.js'
 import { isOnlyLag } from './only-lag.js'
-import { findDoubt, isConfirmed } from './reruns.js'
+import { findDoubt, isConfirmed, rerun } from './reruns.js'
 import { investigateStop } from './stopped-node.js'
 import { embedChecksOfEarlierOracles, embedTriggeringChecks } from './triggering-checks.js'
 
-/** The maximum number of confirmation series. A series restarts if a process dies during it. */
+/** The maximum number of confirmation series. A series restarts if a process is killed during it. */
 const CONFIRM_SERIES_MAX = 3
 
 /** Consecutive hangs of `SELECT 1` needed to rule out chance. */
@@ -322,13 +322,13 @@ async function reproduceInTrivialCase(
     const reduction = { ...counts, case: { ...original, plan }, minimal: true, mattered: [] }
     const tiers = { reference: 0, subject: executions }
     const isOfAny = mismatch.mismatch === 'hang' && statementsOf(plan)[0]?.sql === 'SELECT 1'
-    let runs = isOfAny ? { ...first, seen: 1, of: tries } : first
+    const start = isOfAny ? { ...first, seen: 1, of: tries } : first
     const again = () => countRuns(plan, signature, sides, { ...all, oracles, times: 1 })
-    while (isOfAny && runs.seen === runs.of && runs.of < HANGS_IN_A_ROW) {
-      const more = await ignoreLossOrInterrupt(again)
-      if (!more) break
-      runs = mergeCounts(runs, more)
-    }
+    const more = await rerun(() => ignoreLossOrInterrupt(again), {
+      runsMax: isOfAny && tries === 1 ? HANGS_IN_A_ROW - 1 : 0,
+      isDecided: (done) => done.at(-1)?.seen === 0,
+    })
+    const runs = mergeCounts(start, ...more)
     return { reduction, tiers, runs, shown, oracle }
   }
   const runs = isSure
@@ -413,7 +413,8 @@ async function concludeInvestigation(
 /**
  * Counts the original run of a mismatch that did not reproduce. The reference returns the right
  * result every time, so one wrong result, closed connection or internal error is a flaky bug. A busy
- * machine can cause a single timeout, and a restart during the case can cause anything but an internal error.
+ * machine can cause a single timeout, and one of goldeneye's own processes that is killed during the case can
+ * cause anything but an internal error.
  */
 function countOriginalRun(
   counted: ReproductionCounts,
@@ -429,7 +430,7 @@ function countOriginalRun(
   const { records } = trial.evidence.subject
   const [first] = records
   const wasDown = first?.outcomes.some((one) => one.kind === 'unknown' && one.isSent === false)
-  // A restart can explain wrong data only after the case has lost a connection to it.
+  // A kill can explain wrong data only after the case has lost a connection to it.
   const isStruck =
     disturbances(wasDown ? undefined : first?.invokedNs) > 0 &&
     (!isData || records.slice(0, mismatch.stepIndex).some(isUnfinished))
@@ -443,7 +444,7 @@ function isUnconfirmed({ seen, of }: ReproductionCounts): boolean {
 }
 
 /**
- * Confirms a mismatch. If only some runs reproduce it and a process died or restarted meanwhile,
+ * Confirms a mismatch. If only some runs reproduce it and a process was killed meanwhile,
  * the series is inconclusive and starts again.
  */
 async function confirmUndisturbed(
@@ -453,14 +454,17 @@ async function confirmUndisturbed(
   investigation: Investigation,
 ): Promise<ReproductionCounts> {
   const { disturbances = () => 0, confirm: times, extraConfirmRuns, signal } = investigation
-  const shouldStop = () => signal.aborted
-  for (let series = 1; ; series += 1) {
+  const runSeries = async () => {
     const before = disturbances()
-    const all = await countRuns(plan, signature, sides, { ...investigation, times })
-    const isClear = all.seen === 0 || all.seen === all.of || disturbances() === before
-    if (!isClear && series < CONFIRM_SERIES_MAX) continue
-    if (all.seen > 0 || times === 0 || !extraConfirmRuns) return all
-    const extended = { ...investigation, times: extraConfirmRuns, shouldStop }
-    return mergeCounts(all, await countRuns(plan, signature, sides, extended))
+    const counts = await countRuns(plan, signature, sides, { ...investigation, times })
+    return { counts, isClear: [0, counts.of].includes(counts.seen) || disturbances() === before }
   }
+  const series = await rerun(runSeries, {
+    runsMax: CONFIRM_SERIES_MAX,
+    isDecided: (done) => done.some(({ isClear }) => isClear),
+  })
+  const all = mergeCounts(...series.slice(-1).map(({ counts }) => counts))
+  if (all.seen > 0 || times === 0 || !extraConfirmRuns) return all
+  const extended = { ...investigation, times: extraConfirmRuns, shouldStop: () => signal.aborted }
+  return mergeCounts(all, await countRuns(plan, signature, sides, extended))
 }

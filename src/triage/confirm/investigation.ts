@@ -81,7 +81,7 @@ export interface Investigation {
    * fail the run.
    */
   readonly baseline?: Sides
-  /** Returns how many times a target process has died or restarted, so far or since a time. Defaults to none. */
+  /** Returns how many times goldeneye's own processes were killed from outside or replaced after that, so far or since a time. Defaults to none. */
   readonly disturbances?: (sinceNs?: bigint) => number
   /**
    * DuckDB's grammar, for reducing within statements. Without it, the reducer uses only brackets

@@ -24,13 +24,12 @@ import { hasReconnected, listCaseDifferences } from '../group/differences.js'
 import type { Observation } from '../group/finding.js'
 import { getCulpritSql } from '../group/identity/signature.js'
 import type { WaitingDifference } from '../group/queue.js'
+import { type CaseLoss, InFlight } from './in-flight.js'
 import {
   appendToPreviousPlan,
-  type CaseLoss,
   describeObservation,
   getLostSql,
   isUnsentAlone,
-  joinLosses,
   judgeLostConnection,
 } from './lost-connection.js'
 import { DeadlinePassed } from './trial-deadline.js'
@@ -41,8 +40,8 @@ import { DeadlinePassed } from './trial-deadline.js'
  */
 const SURVIVED_ENOUGH = 3
 
-/** A statement that goes unanswered this many times in a run is a finding, even if it succeeds when rerun. */
-const LOST_OFTEN = 3
+/** This many hangs in a run are a finding, even if none recurs. A race hits a different statement each time. */
+const HANGS_MAX = 3
 
 /** Logs a lost connection before anything else is done about it, because the server may never come back. */
 type LogLoss = (
@@ -53,103 +52,39 @@ type LogLoss = (
 
 /** Tracks the statements that the subject never answered, both from cases and goldeneye's internal ones. */
 export class Losses {
-  private from: CaseId = { workload: '', seed: '', index: 0 }
-  private waiting: CaseLoss[] = []
-  /**
-   * The latest loss assumed to have ended only a session, and how many losses the subject had
-   * survived by then.
-   */
-  private harmless: (CaseLoss & { readonly survived: number }) | undefined
-  /** The first loss since the subject last survived one. */
-  private unsurvived: (CaseLoss & { readonly survived: number }) | undefined
-  /** How often each statement text went unanswered. */
-  private readonly times = new Map<string, number>()
-  /** Hangs are counted together, because a race in the server hits a different statement each time. */
-  private hangs = 0
-  /** The statement texts that were logged when their connection was lost. */
-  private readonly written = new Set<string>()
-  /** The texts of all lost statements. */
-  private readonly tracked = new Set<string>()
+  /** The case to which lost connections are attributed. */
+  from: CaseId = { workload: '', seed: '', index: 0 }
   /** The unanswered statement under triage. Its reruns are expected to lose connections too. */
-  private investigated: WaitingDifference | undefined
+  investigated: WaitingDifference | undefined
+  private readonly waiting: CaseLoss[] = []
+  /**
+   * The first loss that the subject is not known to have survived, and how many it had survived before. `isHeld`
+   * is set while it is assumed to have ended only a session.
+   */
+  private unsurvived: (CaseLoss & { readonly survived: number; isHeld?: boolean }) | undefined
+  private hangs = 0
+  /** The texts of all lost statements, and whether each was logged when its connection was lost. */
+  private readonly texts = new Map<string, boolean>()
   /** The start of the latest case whose first statement succeeded. The subject was alive then. */
   private reachedNs = 0n
   /** The plan that ran last on the subject. It is blamed for at most one lost connection. */
   private last: PlanProgress | undefined
-  private readonly suspects = new Suspects()
+  private readonly inFlight = new InFlight()
+  private readonly subject: ReconnectingTarget | undefined
 
   constructor(
     private readonly sides: Sides,
     private readonly oracles: readonly Oracle[],
     private readonly known: KnownDifferences,
     private readonly logLoss: LogLoss,
-  ) {}
-
-  get isInvestigated(): boolean {
-    return this.investigated !== undefined
-  }
-
-  begin(from: CaseId): void {
-    this.from = from
+  ) {
+    if (sides.subject instanceof ReconnectingTarget) this.subject = sides.subject
   }
 
   answered(progress: PlanProgress): void {
     this.last = progress
-    this.suspects.markRerun(this.from)
+    this.inFlight.notRerun.delete(this.from)
     this.reached(progress)
-  }
-
-  watchWorker(from: CaseId): WorkerWatch {
-    this.from = from
-    this.last = undefined
-    this.suspects.begin(from)
-    return {
-      onStep: (progress) => this.suspects.advance(from, progress),
-      onLost: (lost) => this.addConcurrent(lost, from),
-      end: (hasPassed) => this.suspects.end(from, hasPassed),
-    }
-  }
-
-  private addConcurrent(lost: LostConnection, id?: CaseId): void {
-    const { subject } = this.sides
-    if (subject instanceof ReconnectingTarget) subject.isSuspect = true
-    const loss = { lost, from: id ?? this.from }
-    if (id) this.noteUnsurvived(loss)
-    this.tracked.add(getLostSql(lost))
-    if (this.suspects.lose(loss, id)) this.log(loss)
-  }
-
-  private noteUnsurvived(loss: CaseLoss): void {
-    const { subject } = this.sides
-    if (subject instanceof ReconnectingTarget && this.unsurvived?.survived !== subject.survived)
-      this.unsurvived = { ...loss, survived: subject.survived }
-  }
-
-  /**
-   * Returns the statement after which a subject stayed down, if it had survived its earlier lost connections.
-   * The findings for those have the same symptom, so the crash would only count as their repeat.
-   */
-  async findFinalCrash(
-    because: CutShort | undefined,
-    settings: TrialSettings,
-  ): Promise<WaitingDifference | undefined> {
-    const {
-      unsurvived,
-      sides: { subject },
-    } = this
-    if (!(because instanceof TargetLost && subject instanceof ReconnectingTarget) || !subject.gone)
-      return undefined
-    if (!unsurvived || unsurvived.survived === 0 || unsurvived.survived !== subject.survived)
-      return undefined
-    const all = await this.found(unsurvived.lost, unsurvived.from, settings)
-    return all.find(({ difference }) => difference.key.kind === 'crash' && !difference.known)
-  }
-
-  private log({ lost, from }: CaseLoss): void {
-    const text = getLostSql(lost)
-    const mismatch = buildLossMismatch(lost, this.sides.profile)
-    this.written.add(text)
-    this.logLoss({ oracle: unanswered, mismatch }, text, from)
   }
 
   reached({ records: [first] }: Pick<History, 'records'>): void {
@@ -157,66 +92,84 @@ export class Losses {
       this.reachedNs = first.invokedNs
   }
 
-  /**
-   * Whether the subject has responded since this statement. If so, the statement is not why the
-   * subject is gone.
-   */
-  private hasRespondedSince(waiting: WaitingDifference): boolean {
-    const completedNs = getMismatchCompletedNs(waiting)
-    return hasReconnected(waiting.difference) || (completedNs > 0n && completedNs < this.reachedNs)
+  watchWorker(from: CaseId): WorkerWatch {
+    const running: { progress?: PlanProgress } = {}
+    this.from = from
+    this.last = undefined
+    this.inFlight.running.set(from, running)
+    return {
+      onStep: (progress) => void Object.assign(running, { progress }),
+      onLost: (lost) => this.addConcurrent(lost, from),
+      end: (hasPassed) => this.inFlight.end(from, hasPassed),
+    }
+  }
+
+  private addConcurrent(lost: LostConnection, id?: CaseId): void {
+    const loss = { lost, from: id ?? this.from }
+    if (id) this.suspect(loss)
+    else if (this.subject) this.subject.isSuspect = true
+    this.track(loss, this.inFlight.lose(loss, id))
   }
 
   add(asLost: LostConnection): void {
-    const { from, suspects } = this
-    const { subject } = this.sides
-    if (suspects.hasRunningCases) {
+    const { from, inFlight, subject } = this
+    if (inFlight.running.size > 0) {
       this.addConcurrent(asLost)
       return
     }
     // Until a suspect has run again, a lost internal statement only shows that the server is still down.
-    if (suspects.hasLosses && !this.last) return
-    suspects.convict(from)
+    if (inFlight.losses.length > 0 && !this.last) return
+    // A suspect that loses a connection in its rerun clears the others.
+    if (inFlight.losses.some((one) => one.from === from)) inFlight.take(true)
     const lost = appendToPreviousPlan(this.last, asLost) ?? asLost
     this.last = undefined
     if (isUnsentAlone(lost)) return
-    if (subject instanceof ReconnectingTarget) subject.isSuspect = true
-    this.noteUnsurvived({ lost, from })
-    const text = getLostSql(lost)
-    if (this.investigated || (isCommitText(text) && !isDroppedCommit(lost))) return
-    this.tracked.add(text)
-    this.times.set(text, (this.times.get(text) ?? 0) + 1)
+    this.suspect({ lost, from })
+    const isCommit = isCommitText(getLostSql(lost))
+    if (this.investigated || (isCommit && !isDroppedCommit(lost))) return
     // If statements only end sessions, the case's own differences already report these losses.
     // They omit a COMMIT, whose result is inferred from later reads.
-    const isReported = !isCommitText(text)
-    if (isReported && subject instanceof ReconnectingTarget && survivesLostConnections(subject)) {
-      this.harmless = { lost, from, survived: subject.survived }
-      return
-    }
-    this.waiting.push({ lost, from })
-    this.log({ lost, from })
+    const survives = subject && subject.survived >= SURVIVED_ENOUGH && !subject.hasBeenAway
+    const isHeld = survives && !isCommit && !isServerDown(lost)
+    if (!isHeld) this.waiting.push({ lost, from })
+    else if (this.unsurvived) this.unsurvived.isHeld = true
+    this.track({ lost, from }, !isHeld)
+  }
+
+  private suspect(loss: CaseLoss): void {
+    const { subject, unsurvived } = this
+    if (!subject) return
+    subject.isSuspect = true
+    if (unsurvived?.survived !== subject.survived || isServerDown(unsurvived.lost) === false)
+      this.unsurvived = { ...loss, survived: subject.survived }
+  }
+
+  private track({ lost, from }: CaseLoss, isLogged: boolean): void {
+    const text = getLostSql(lost)
+    this.texts.set(text, isLogged || this.texts.get(text) === true)
+    const mismatch = buildLossMismatch(lost, this.sides.profile)
+    if (isLogged) this.logLoss({ oracle: unanswered, mismatch }, text, from)
   }
 
   /** Whether a difference is a lost connection that this class reports, or that only found the server gone. */
   isTracked({ mismatch, evidence }: CaseDifference): boolean {
     const record = evidence.subject.records[mismatch.stepIndex ?? -1]
-    const isUnsent = record && findLostOutcome(record)?.isSent === false && this.tracked.size > 0
+    const isUnsent = record && findLostOutcome(record)?.isSent === false && this.texts.size > 0
     return (
       mismatch.mismatch === 'crash' &&
-      (isUnsent || this.tracked.has(getCulpritSql(mismatch, evidence.plan)))
+      (isUnsent || this.texts.has(getCulpritSql(mismatch, evidence.plan)))
     )
   }
 
   /** Whether a difference was already logged when its connection was lost. */
   isWritten({ mismatch, evidence }: CaseDifference): boolean {
-    return isUnanswered(mismatch) && this.written.has(getCulpritSql(mismatch, evidence.plan))
+    return isUnanswered(mismatch) && this.texts.get(getCulpritSql(mismatch, evidence.plan)) === true
   }
 
-  /** Returns a description if the statement was lost too often to be chance, and undefined otherwise. */
-  observeRecurring({ mismatch, evidence }: CaseDifference): Observation | undefined {
-    const lost = this.times.get(getCulpritSql(mismatch, evidence.plan)) ?? 0
-    const times = mismatch.mismatch === 'hang' ? this.hangs : lost
-    if (!isUnanswered(mismatch) || times < LOST_OFTEN) return undefined
-    const observed = `${mismatch.summary}; ${times} times in this run, but it did not reproduce`
+  /** Returns a description if there were too many hangs to be chance, and undefined otherwise. */
+  observeRecurring({ mismatch }: CaseDifference): Observation | undefined {
+    if (mismatch.mismatch !== 'hang' || this.hangs < HANGS_MAX) return undefined
+    const observed = `${mismatch.summary}; ${this.hangs} times in this run, but it did not reproduce`
     return { observed, isRecurring: true }
   }
 
@@ -247,19 +200,31 @@ export class Losses {
       seen.map(({ mismatch, evidence }) => getCulpritSql(mismatch, evidence.plan)),
     )
     const isOpen = ({ lost }: CaseLoss) => !texts.has(getLostSql(lost))
-    if (this.harmless && !isOpen(this.harmless)) this.harmless = undefined
-    this.settleSuspects(false)
-    const open = [...this.waiting.splice(0), ...this.takeFatalLoss()].filter(isOpen)
+    this.collect(false)
+    if (this.unsurvived && !isOpen(this.unsurvived)) this.unsurvived.isHeld = false
+    const open = this.waiting.splice(0).filter(isOpen)
     if (seen.some(({ mismatch }) => isOutage(mismatch))) return []
     const found: WaitingDifference[] = []
-    for (const { lost, from } of open) found.push(...(await this.found(lost, from, settings)))
+    for (const loss of open) found.push(...(await this.judge(loss, settings)))
     return found
   }
 
   /**
+   * Queues the losses of concurrent cases that did not recur or could not be rerun, and a held one after which the
+   * subject was unreachable. If triage sent that statement, no case reports it.
+   */
+  private collect(isOver: boolean): void {
+    const joint = this.inFlight.take(isOver)
+    if (joint && !isUnsentAlone(joint.lost)) this.waiting.push(joint)
+    const { unsurvived, subject } = this
+    if (!unsurvived?.isHeld || !subject?.hasBeenAway) return
+    unsurvived.isHeld = false
+    if (unsurvived.survived === subject.survived) this.waiting.push(unsurvived)
+  }
+
+  /**
    * Returns the unanswered statements that can no longer be rerun, each with a description. Those
-   * that may have crashed the subject come first. An internal statement is omitted if the subject
-   * has responded since, because someone may have restarted it.
+   * that may have crashed the subject come first.
    */
   async left(
     queue: readonly WaitingDifference[],
@@ -268,158 +233,54 @@ export class Losses {
   ) {
     const interrupted = this.investigated ? [this.investigated] : []
     this.investigated = undefined
-    this.settleSuspects(true)
-    const lost = await this.beyond([], settings)
-    return [...interrupted, ...lost, ...queue]
+    this.collect(true)
+    return [...interrupted, ...(await this.beyond([], settings)), ...queue]
       .filter(({ difference }) => isConclusiveWithoutRerun(difference.mismatch))
-      .filter((waiting) => !isInternalStatement(waiting) || !this.hasRespondedSince(waiting))
       .map((waiting) => {
-        const isLast = interrupted.includes(waiting) || !this.hasRespondedSince(waiting)
-        const isFatal = isLast && because instanceof TargetLost
-        const { mismatch } = waiting.difference
-        return { waiting, ...describeObservation(mismatch, because, isLast), isFatal }
+        const isLast = interrupted.includes(waiting) || !this.hasRespondedSince(waiting.difference)
+        return { waiting, ...describeObservation(waiting.difference.mismatch, because, isLast) }
       })
-      .sort((one, other) => Number(other.isFatal) - Number(one.isFatal))
+      .sort((one, other) => Number(other.isServerLost ?? false) - Number(one.isServerLost ?? false))
   }
 
-  /** Queues the losses of concurrent cases that did not recur, or that could not be rerun. */
-  private settleSuspects(isOver: boolean): void {
-    const joint = this.suspects.take(isOver)
-    if (!joint || isUnsentAlone(joint.lost)) return
-    const text = getLostSql(joint.lost)
-    this.times.set(text, (this.times.get(text) ?? 0) + 1)
-    this.waiting.push(joint)
+  /** If the subject has responded since a statement, that statement is not why it is gone. */
+  private hasRespondedSince(difference: CaseDifference): boolean {
+    const { records } = difference.evidence.subject
+    const { stepIndex = -1 } = difference.mismatch
+    // An internal statement has no timestamps, so use the time of the step before it.
+    const at = stepIndex - Number(records[stepIndex]?.session === OWN_SESSION)
+    const completedNs = records[at]?.completedNs ?? 0n
+    return hasReconnected(difference) || (completedNs > 0n && completedNs < this.reachedNs)
   }
 
   /**
-   * Returns the seemingly harmless loss if the subject has been unreachable ever since. If triage
-   * sent the statement, no case reports it.
+   * Returns the statement after which a subject stayed down, if it had survived its earlier lost connections.
+   * The findings for those have the same symptom, so the crash would only count as their repeat.
    */
-  private takeFatalLoss(): readonly CaseLoss[] {
-    const { harmless, sides } = this
-    if (!(sides.subject instanceof ReconnectingTarget) || !sides.subject.hasBeenAway) return []
-    this.harmless = undefined
-    return harmless?.survived === sides.subject.survived ? [harmless] : []
+  async findFinalCrash(
+    because: CutShort | undefined,
+    settings: TrialSettings,
+  ): Promise<WaitingDifference | undefined> {
+    const { unsurvived, subject } = this
+    if (!(because instanceof TargetLost) || !subject?.gone) return undefined
+    if (!unsurvived?.survived || unsurvived.survived !== subject.survived) return undefined
+    const all = await this.judge(unsurvived, settings)
+    return all.find(({ difference }) => difference.key.kind === 'crash' && !difference.known)
   }
 
-  private async found(
-    lost: LostConnection,
-    from: CaseId,
+  private async judge(
+    { lost, from }: CaseLoss,
     settings: TrialSettings,
   ): Promise<readonly WaitingDifference[]> {
-    const { trial } = await judgeLostConnection(lost, this.sides, {
-      settings,
-      oracles: this.oracles,
-    })
+    const { sides, oracles, known } = this
+    const { trial } = await judgeLostConnection(lost, sides, { settings, oracles })
     if (hasCrashed(trial.evidence.reference)) return []
-    const { all } = listCaseDifferences(trial, this.sides.profile, this.known)
+    const { all } = listCaseDifferences(trial, sides.profile, known)
     return all.map((difference) => ({ difference, others: all, trial, from }))
   }
 }
 
-/** An internal statement has no timestamps, so use the time of the step before it. */
-function getMismatchCompletedNs(waiting: WaitingDifference): bigint {
-  const { evidence, mismatch } = waiting.difference
-  const stepIndex = (mismatch.stepIndex ?? -1) - Number(isInternalStatement(waiting))
-  return evidence.subject.records[stepIndex]?.completedNs ?? 0n
-}
-
-export function isInternalStatement({
-  difference: { evidence, mismatch },
-}: WaitingDifference): boolean {
-  return evidence.plan.steps[mismatch.stepIndex ?? -1]?.session === OWN_SESSION
-}
-
-/** Whether the subject stays reachable after losing a connection. */
-function survivesLostConnections({ survived, hasBeenAway }: ReconnectingTarget): boolean {
-  return survived >= SURVIVED_ENOUGH && !hasBeenAway
-}
-
-/** A case that runs concurrently with others. */
-interface RunningCase {
-  progress?: PlanProgress
-  /** The first connection that the case lost. */
-  lost?: LostConnection
-  /** Its steps, followed by an internal statement that was lost meanwhile and may have been its own. */
-  lostInternal?: LostConnection
-  /** Whether any connection was lost while the case ran. */
-  isDisturbed?: boolean
-}
-
-/**
- * A server that dies closes the connections of all workers, so none of them can be blamed alone.
- * This class holds their losses until each case has run again by itself.
- */
-class Suspects {
-  private readonly running = new Map<CaseId, RunningCase>()
-  private losses: CaseLoss[] = []
-  /** A lost internal statement. It is reported by itself if no case turns out to have noticed anything. */
-  private internal: CaseLoss | undefined
-  /** The case that lost a statement first. The joint loss is reported under its name. */
-  private first: CaseId | undefined
-  private readonly notRerun = new Set<CaseId>()
-
-  get hasLosses(): boolean {
-    return this.losses.length > 0
-  }
-
-  get hasRunningCases(): boolean {
-    return this.running.size > 0
-  }
-
-  begin(id: CaseId): void {
-    this.running.set(id, {})
-  }
-
-  advance(id: CaseId, progress: PlanProgress): void {
-    Object.assign(this.running.get(id) ?? {}, { progress })
-  }
-
-  /**
-   * Without `id`, the statement was an internal one, and it is unknown which worker sent it. Returns
-   * whether this is the first case with a loss.
-   */
-  lose(loss: CaseLoss, id?: CaseId): boolean {
-    const isFirst = id !== undefined && this.first === undefined
-    this.first ??= id
-    if (!id) this.internal ??= loss
-    for (const [other, one] of this.running) {
-      one.isDisturbed = true
-      if (other === id) one.lost ??= loss.lost
-      if (!id) one.lostInternal ??= appendToPreviousPlan(one.progress, loss.lost)
-    }
-    return isFirst
-  }
-
-  /** Returns whether the case has to run again, alone. */
-  end(id: CaseId, hasPassed: boolean): boolean {
-    const { lost: own, lostInternal, isDisturbed = false } = this.running.get(id) ?? {}
-    this.running.delete(id)
-    const lost = own ?? (hasPassed ? undefined : lostInternal)
-    if (!lost) return isDisturbed && !hasPassed
-    this.losses.splice(id === this.first ? 0 : this.losses.length, 0, { lost, from: id })
-    this.notRerun.add(id)
-    return true
-  }
-
-  /** Records that the server has received a statement of this case while no other case ran. */
-  markRerun(id: CaseId): void {
-    this.notRerun.delete(id)
-  }
-
-  /** Records that a case lost a connection while it ran alone. If it is a suspect, that clears the others. */
-  convict(id: CaseId): void {
-    if (this.losses.some(({ from }) => from === id)) this.take(true)
-  }
-
-  /** Returns the unexplained losses as one, once every suspect has run again or the run is over. */
-  take(isOver: boolean): CaseLoss | undefined {
-    if (this.running.size > 0 || (!isOver && this.notRerun.size > 0)) return undefined
-    const joint = joinLosses(this.losses) ?? this.internal
-    this.losses = []
-    this.internal = undefined
-    this.first = undefined
-    this.notRerun.clear()
-    return joint
-  }
+function isServerDown({ records }: LostConnection): boolean | undefined {
+  const last = records.at(-1)
+  return last && findLostOutcome(last)?.isServerDown
 }

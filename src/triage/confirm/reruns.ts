@@ -14,12 +14,12 @@ export interface RerunLimits<Result> {
  * the results. A run that was cut short returns undefined: it does not count, and no other follows.
  */
 export async function rerun<Result>(
-  run: () => Promise<Result | undefined>,
+  run: (results: readonly Result[]) => Promise<Result | undefined>,
   { runsMax, isDecided }: RerunLimits<Result>,
 ): Promise<readonly Result[]> {
   const results: Result[] = []
   while (results.length < runsMax && !isDecided(results)) {
-    const result = await run()
+    const result = await run(results)
     if (result === undefined) break
     results.push(result)
   }

@@ -10,7 +10,7 @@ import { rankHarm } from '../../report/harm.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { InvestigationResult } from '../confirm/investigation.js'
 import { confirmLaggingResponses, findFirstLagging } from '../confirm/lagging-responses.js'
-import { isInternalStatement, type Losses } from '../confirm/losses.js'
+import type { Losses } from '../confirm/losses.js'
 import type { Cause } from '../explain/explanation.js'
 import { describeStepsForReport } from '../explain/steps-shown.js'
 import { mayFollowWrite } from '../explain/symptoms.js'
@@ -208,9 +208,7 @@ export class Conclusions {
             'not-reproduced',
             `${difference.mismatch.summary}; no time was left to repeat it`,
           )
-      // A connection lost during one of goldeneye's internal statements may only mean that someone
-      // restarted the server.
-      else if (isInternalStatement(waiting) || isListed || this.isExplainedElsewhere(waiting)) {
+      else if (isListed || this.isExplainedElsewhere(waiting)) {
         if (!listed.has(symptom)) this.record.seen(difference, getDifferenceSql(difference), from)
         listed.add(symptom)
         if (this.count > 0) for (const one of [waiting, ...alike]) this.settle('', one)

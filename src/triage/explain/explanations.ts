@@ -60,7 +60,9 @@ const neededVariations: Explanation = {
     attachVariations(finding, { found, sides, investigation }),
 }
 
-const alsoInBaseline: Explanation = { refine: (finding, _, how) => tryOnBaseline(finding, how) }
+const alsoInBaseline: Explanation = {
+  refine: (finding, { found }, how) => tryOnBaseline(finding, how, found),
+}
 
 /** Every stage of triage tries these in order. The order affects finding ids. */
 export const EXPLANATIONS: readonly Explanation[] = [

@@ -1,12 +1,18 @@
 import { severityRank } from '../../core/severity.js'
+import { listPlacedMismatches } from '../../execute/both-sides/ledger.js'
+import { recurs } from '../../execute/both-sides/recurrence.js'
 import { investigateMismatch } from '../confirm/investigate.js'
 import { isolateDifference } from '../confirm/isolate.js'
 import { tryOnBaseline } from '../excuse/baseline.js'
 import type { WaitingDifference } from '../group/queue.js'
+import { isHypothesisConfirmed } from './blame/diagnosis.js'
+import { replaceWithNoOps } from './blame/hypotheses.js'
+import { listEarlierWrites } from './blame/missed-write.js'
 import {
   type Cause,
   type Explanation,
   retryUntilReachable,
+  runPlan,
   searchCause,
   type TriageTask,
 } from './explanation.js'
@@ -51,7 +57,7 @@ async function findStaleCause(
     return undefined
   }
   const without = await tryWorkaround(staleness, waiting, where)
-  if (!without) return undefined
+  if (!without || (context.known.hasDiagnosis && !(await isStale(task)))) return undefined
   if (asked)
     context.stale.set(staleness, await reportProbe(task, staleness, { ...waiting, ...asked }))
   const cause = context.stale.get(staleness)
@@ -62,6 +68,27 @@ async function findStaleCause(
   return cause
 }
 
+/** A lagging node may lack this many writes. */
+const MISSED_WRITES_MAX = 8
+
+/**
+ * A flaky bug also vanishes with the workaround. A stale result recurs without it, or is what the reference returns
+ * before the latest writes.
+ */
+async function isStale(task: TriageTask): Promise<boolean> {
+  const { found, context, investigation } = task
+  const again = await runPlan(task, found.trial.evidence.plan)
+  if (listPlacedMismatches(again).some((one) => recurs(one, found))) return true
+  const { plan } = found.trial.evidence
+  const writes = listEarlierWrites(plan, found.mismatch.stepIndex).slice(-MISSED_WRITES_MAX)
+  const simulation = { ...investigation, sides: context.sides }
+  for (let count = 1; count <= writes.length; count += 1) {
+    const earlier = { plan: replaceWithNoOps(plan, writes.slice(-count)) }
+    if (await isHypothesisConfirmed(earlier, found, simulation)) return true
+  }
+  return false
+}
+
 async function reportProbe(task: TriageTask, staleness: StaleResultBug, asked: WaitingDifference) {
   const { context, investigation } = task
   const alone = await isolateDifference(asked, { ...context, investigation })
@@ -69,5 +96,8 @@ async function reportProbe(task: TriageTask, staleness: StaleResultBug, asked: W
   const found = await investigateMismatch(alone, context.origin, context.sides, how)
   if (found.kind !== 'finding') return undefined
   const finding = labelAsStale(staleness, found, task.waiting.trial.evidence.plan)
-  return context.conclude(task.waiting, await tryOnBaseline(finding, how))
+  return context.conclude(
+    task.waiting,
+    await tryOnBaseline(finding, how, { ...alone, trial: found.trial, mismatch: found.mismatch }),
+  )
 }

@@ -166,7 +166,7 @@ function describeMismatches(
     const key = buildDifferenceKey(oracle.name, mismatch, { evidence, types: profile.types })
     const known = accepted.isEmpty
       ? undefined
-      : (accepted.find(key) ?? accepted.withAnswers(computeResultsId(evidence, mismatch)))
+      : (accepted.find(key) ?? accepted.withAnswers(computeResultsId(evidence, mismatch), key))
     const difference = { oracle, mismatch, evidence, key, known }
     const symptom = JSON.stringify([buildBaseSymptomKey(key), known?.name])
     const place = JSON.stringify([stepIndex, symptom, mismatch.code])

@@ -20,6 +20,8 @@ export interface FindingOccurrence extends Occurrence {
   /** The id of the results that showed the finding (see identity/answers-id.ts). */
   readonly answers?: string
   readonly combinations?: readonly string[]
+  /** See `DifferenceKey.running`. The finding itself has only an excerpt of the clients' requests. */
+  readonly running?: readonly string[]
 }
 
 export function buildFindingEvents(
@@ -67,7 +69,10 @@ export function buildFindingEvents(
       originalCase: printCase(conclusion.original),
       test: exportFindingTest(conclusion),
       ...describeMismatchWithRows(conclusion),
-      sighting: where.types && buildMatchKeyFields(conclusion, where.types),
+      sighting: where.types && {
+        ...buildMatchKeyFields(conclusion, where.types),
+        ...(where.running && { running: where.running }),
+      },
       ...(where.answers !== undefined && { answers: where.answers }),
       signature: conclusion.signature,
       steps: describeStepsForReport(conclusion.trial.evidence),
@@ -107,7 +112,7 @@ function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
 function buildMatchKeyFields({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
   const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: readAs })
-  const { oracle: _, kind, missing, operations, suspects, ...fields } = sighting
+  const { oracle: _, kind, missing, operations, suspects, programs, ...fields } = sighting
   return fields
 }
 

@@ -93,6 +93,7 @@ export class FindingsLog implements FindingsRecord {
       file: from.source,
       types: this.sides.profile.types,
       answers,
+      running: difference.key.running,
       ...nameCombinations(difference, finding.case.plan),
     }
     const { previous } = difference.mismatch.facts ?? {}

@@ -55,7 +55,7 @@ test('a lost connection that the server survived is not blamed for a later crash
   expect(await leftAfter(false)).toEqual([])
 })
 
-test('a lost internal statement does not count if time runs out and the server has recovered', async () => {
+test('a lost internal statement counts if time runs out, even if the server has recovered', async () => {
   const sides = { reference: two.reference, subject: two.honest, profile: duckdb }
   const counted = async (isBack: boolean) => {
     const losses = new Losses(sides, [], new KnownDifferences([]), () => undefined)
@@ -66,7 +66,7 @@ test('a lost internal statement does not count if time runs out and the server h
     if (isBack) await run()
     return (await losses.left([], two.settings, undefined)).length
   }
-  expect([await counted(false), await counted(true)]).toEqual([1, 0])
+  expect([await counted(false), await counted(true)]).toEqual([1, 1])
 })
 
 const IDS = [0, 1, 2].map((index) => ({ workload: 'w', seed: '1', index }))
@@ -89,7 +89,7 @@ async function loseThreeWorkers() {
     await tryPlan(planOf(index), sides, [], { ...two.settings, onStep, onLost })
   expect(watches.map((watch) => watch.end(false))).toEqual([true, true, true])
   const rerun = async (index: number, isLostAgain: boolean) => {
-    losses.begin(idOf(index))
+    losses.from = idOf(index)
     await tryPlan(planOf(index), { ...sides, subject: isLostAgain ? subject : two.honest }, [], {
       ...two.settings,
       onStep: (progress) => losses.answered(progress),

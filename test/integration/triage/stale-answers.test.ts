@@ -91,6 +91,21 @@ test('a known cause covers its stale reads, but no other wrong result of the sam
   })
 })
 
+test('a known cause does not cover a wrong value that occurs once and was never correct', async () => {
+  const known = { issue: 'i', reason: 'r', applies: [], match: readMatch(MATCH) as KnownMatch }
+  const file = { name: 'lag', file: 'lag.sql', known, case: parseCase(CASE, 'lag.sql') }
+  let liesLeft = 1
+  const follower = withFollower(() => {
+    const stale = behind()
+    const once = wrongCells('INTEGER', (cell) => (liesLeft-- > 0 ? '7' : cell))
+    return (sql, outcome) => (sql.includes('max') ? once : stale)(sql, outcome)
+  })
+  const text = CASE.slice(0, CASE.indexOf('INSERT'))
+  expect(
+    await triageText(text, honest, follower, undefined, new KnownDifferences([file])),
+  ).toMatchObject({ causes: 1, accepted: [] })
+})
+
 test('a match line includes its cause, and an unknown cause is rejected', () => {
   expect(printMatch(readMatch(MATCH) as KnownMatch)).toBe(MATCH)
   expect(readMatch(MATCH.replace('stale', 'late'))).toBeUndefined()

@@ -4,6 +4,7 @@ import { listReplicas } from '../../../core/replicas.js'
 import type { Limits, Scope, ServerHealth, Target } from '../../../core/target.js'
 import { listDifferingObjects } from '../../../values/compare/states.js'
 import { pickNodeNumber } from '../../turn.js'
+import type { Sent } from '../join-executions.js'
 import { PlainControl } from './plain-control.js'
 import {
   findStoppedNodes,
@@ -12,7 +13,7 @@ import {
   type Route,
   readReceipt,
 } from './replication-control.js'
-import { isOverAt, joinSuspects, listSuspectSteps, type Sent, type Suspect } from './suspects.js'
+import { isOverAt, joinSuspects, listSuspectSteps, type Suspect } from './suspects.js'
 
 /** Nodes that applied writes earlier, and then did not receive the control. */
 export interface NodeStop {

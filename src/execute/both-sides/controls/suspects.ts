@@ -1,10 +1,8 @@
 import { listStepIdentifiers } from '../../../compare/affected-objects.js'
-import type { StepRecord } from '../../../core/history.js'
 import { appendAll } from '../../../core/long-lists.js'
-import { mapStatements, type Plan, type Step, statementAt } from '../../../core/plan.js'
+import { type Step, statementAt } from '../../../core/plan.js'
 import { listReplicas } from '../../../core/replicas.js'
 import { getObjectName, type NodeState } from '../../../core/state.js'
-import { statement } from '../../../core/statement.js'
 import { splitStatements } from '../../../sql/split.js'
 import { changesSchema } from '../../../sql/statement-classes.js'
 import {
@@ -14,12 +12,7 @@ import {
   statementKind,
 } from '../../../sql/statement-kind.js'
 import { readTarget } from '../../../sql/statement-target.js'
-
-/** What one execution has sent to the subject. */
-export interface Sent {
-  readonly plan: Plan
-  readonly records: readonly StepRecord[]
-}
+import { joinExecutions, type Sent } from '../join-executions.js'
 
 /** An execution whose statements may have stopped a node. */
 export interface Suspect {
@@ -116,36 +109,13 @@ function listArrivals({ sent, state = [] }: Suspect, nodes: readonly string[]): 
   })
 }
 
-/** Joins executions into one case, in the order in which their steps were sent. Each but the first has its own sessions and schema. */
+/** Joins executions into one case, in the order in which their steps were sent. */
 export function joinSuspects(suspects: readonly Suspect[]): Sent {
   const parts = suspects
     .toSorted((one, other) => Number(one.isCleared ?? false) - Number(other.isCleared ?? false))
     .map(selectSteps)
     .filter(({ records }) => records.length > 0)
-    .map((part, at) => (at === 0 ? part : moveAside(part, `case${at + 1}`)))
-  const timed = parts
-    .flatMap(({ plan, records }) => {
-      let atNs = 0n
-      return records.map((record, at) => {
-        // The steps of one execution keep their order.
-        if (record.invokedNs > atNs) atNs = record.invokedNs
-        return { step: unlabel(plan.steps[at] as Step), record, atNs }
-      })
-    })
-    .sort((one, other) => Number(one.atNs - other.atNs))
-  const plans = parts.map(({ plan }) => plan)
-  const plan: Plan = {
-    ...plans[0],
-    sessions: plans.flatMap(({ sessions }) => sessions),
-    steps: timed.map(({ step }) => step),
-    features: [...new Set(plans.flatMap(({ features }) => features))],
-  }
-  const records = timed.map(({ record, step: { session } }, stepIndex) => ({
-    ...record,
-    stepIndex,
-    session,
-  }))
-  return { plan, records }
+  return joinExecutions(parts, 'as-sent')
 }
 
 /** The steps that were sent. Of a cleared execution, only DDL can have had an effect outside its schema. */
@@ -156,7 +126,7 @@ function selectSteps({ sent: { plan, records }, isCleared }: Suspect): Sent {
     if (!isCleared) return true
     return step.kind === 'statement' && listStatementKinds(step.statement.sql).some(changesSchema)
   }
-  const steps = plan.steps.filter(isKept)
+  const steps = plan.steps.filter(isKept).map(unlabel)
   const sessions = plan.sessions.filter(({ name }) => steps.some((one) => one.session === name))
   return { plan: { ...plan, clients: undefined, sessions, steps }, records: records.filter(isKept) }
 }
@@ -166,35 +136,4 @@ function unlabel(step: Step): Step {
   if (step.kind !== 'statement') return step
   const { combination: _, ...statement } = step.statement
   return { ...step, statement }
-}
-
-function moveAside({ plan, records }: Sent, prefix: string): Sent {
-  const rename = (sql: string): string =>
-    sql.replaceAll(/\$\{(schema|db|dir)(?::(\w+))?\}/g, (whole, kind: string, name?: string) =>
-      name ? `\${${kind}:${prefix}_${name}}` : kind === 'schema' ? `\${schema:${prefix}}` : whole,
-    )
-  const renamed = mapStatements(plan, (one) => ({
-    ...one,
-    sql: rename(one.sql),
-    ...(one.postgres !== undefined && { postgres: rename(one.postgres) }),
-  }))
-  const setup = plan.sessions.flatMap(({ name: session }, at) =>
-    [...(at === 0 ? ['CREATE SCHEMA ${schema}'] : []), "SET search_path = '${schema}'"].map(
-      (sql): Step => ({ kind: 'statement', session, statement: statement(rename(sql)) }),
-    ),
-  )
-  const unsent = setup.map(({ session }, stepIndex): StepRecord => {
-    return { stepIndex, session, outcomes: [], status: undefined, invokedNs: 0n, completedNs: 0n }
-  })
-  return {
-    plan: {
-      ...renamed,
-      sessions: plan.sessions.map((one) => ({ ...one, name: `${prefix}_${one.name}` })),
-      steps: [...setup, ...renamed.steps].map((one) => ({
-        ...one,
-        session: `${prefix}_${one.session}`,
-      })),
-    },
-    records: [...unsent, ...records],
-  }
 }

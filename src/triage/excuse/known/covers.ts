@@ -7,6 +7,15 @@ function isSameSymptom(accepted: string, key: DifferenceKey): boolean {
   return [key.shows, formatExactSymptom(key), generalizeSymptom(key)].includes(accepted)
 }
 
+/** One of the statements in flight has caused an outage, so two outages without a common one have different causes. */
+export function coversLoss({ lost, running }: KnownMatch, key: DifferenceKey): boolean {
+  if (lost === 'connection' && key.lost === 'server') return false
+  if (running === undefined) return true
+  return running.length === 0
+    ? key.running?.length === 0
+    : running.some((kind) => key.running?.includes(kind))
+}
+
 export function coversDifference(match: KnownMatch, key: DifferenceKey): boolean {
   const { oracle, kinds, types, shows, format, limit, missing, change, uses } = match
   return (
@@ -21,6 +30,7 @@ export function coversDifference(match: KnownMatch, key: DifferenceKey): boolean
     (match.effect === undefined || match.effect === (key.effect ?? match.effect)) &&
     (missing === undefined || missing === key.missing) &&
     (change === undefined || change === key.change) &&
+    coversLoss(match, key) &&
     (uses === undefined || uses.every((use) => key.uses?.includes(use)))
   )
 }

@@ -10,8 +10,9 @@ import { suggestDiagnosis } from '../../explain/symptoms.js'
 import type { Finding } from '../../group/finding.js'
 import type { DifferenceKey } from '../../group/identity/difference-key.js'
 import { WriteKind } from '../../group/identity/write-kind.js'
-import { coversDifference } from './covers.js'
+import { coversLoss } from './covers.js'
 import { expandSpellings, findAfterStep, type KnownCase } from './known-case.js'
+import { coversByEntry, hashExactCase, showsIgnored } from './own-case.js'
 
 export interface StatementsNotSent {
   readonly known: KnownCase
@@ -88,11 +89,14 @@ export class KnownDifferences {
   }
 
   diagnosed(diagnosed: Diagnosed | undefined): KnownCase | undefined {
-    return this.withDiagnosis.find(({ known }) => known.match.cause === findRootCause(diagnosed))
+    const [cause, ignored] = [findRootCause(diagnosed), diagnosed?.ignored ?? []]
+    return this.withDiagnosis.find(
+      (one) => one.known.match.cause === cause && showsIgnored(one, ignored),
+    )
   }
 
   find(key: DifferenceKey): KnownCase | undefined {
-    const isCovering = ({ known }: KnownCase) => coversDifference(known.match, key)
+    const isCovering = (one: KnownCase) => !one.known.match.exact && coversByEntry(one, key)
     return (
       this.all.find(isCovering) ??
       this.others.find(isCovering) ??
@@ -105,29 +109,29 @@ export class KnownDifferences {
    * a finding id is less specific than `match`: all INSERTs with a wrong row count share one id.
    * The rest of `match` must still hold, because the user may have edited it.
    */
-  ofFinding(
-    {
-      id,
-      status,
-      observed,
-      attribution,
-    }: Pick<Finding, 'id' | 'status' | 'observed' | 'attribution'>,
-    key: DifferenceKey,
-  ): KnownCase | undefined {
+  ofFinding(finding: Finding, key: DifferenceKey): KnownCase | undefined {
+    const { id, status, observed, attribution, mismatch } = finding
     if (status === 'unconfirmed' && observed === undefined) return undefined
     const diagnosed = this.diagnosed(attribution?.diagnosis ? attribution : suggestDiagnosis(key))
     if (diagnosed || isStaleDiagnosis(attribution?.diagnosis)) return diagnosed
     return (
       this.find(key) ??
-      this.all.find(({ case: { header }, known: { match } }) => {
-        const inAnyStatement = { ...match, skeleton: ANY_STATEMENT, types: undefined }
-        return header.finding === id && coversDifference(inAnyStatement, key)
+      this.all.find((one) => {
+        const { exact, skeleton: shape } = one.known.match
+        if (exact)
+          return coversByEntry(one, key) && exact === hashExactCase(finding.case.plan, mismatch)
+        // A match for any statement has had its turn.
+        if (shape === ANY_STATEMENT || one.case.header.finding !== id) return false
+        const match = { ...one.known.match, skeleton: key.skeleton, types: undefined }
+        return coversByEntry({ ...one, known: { ...one.known, match } }, key)
       })
     )
   }
 
-  withAnswers(answers: string | undefined): KnownCase | undefined {
-    return answers === undefined ? undefined : this.byResultsId.get(answers)
+  /** The same results can come with a closed connection or with a crash. */
+  withAnswers(answers: string | undefined, key: DifferenceKey): KnownCase | undefined {
+    const one = this.byResultsId.get(answers ?? '')
+    return one && coversLoss(one.known.match, key) ? one : undefined
   }
 
   /** Whether a mismatch might match a known difference once its statement is reduced. */
@@ -142,10 +146,9 @@ export class KnownDifferences {
   learn(key: DifferenceKey, known: KnownCase | undefined): void {
     const name = serializeKey(key)
     const isAmbiguous = this.learned.has(name) && this.learned.get(name) !== known
-    this.learned.set(
-      name,
-      isAmbiguous || (known?.known.match.cause && !suggestDiagnosis(key)) ? undefined : known,
-    )
+    const { cause, exact } = known?.known.match ?? {}
+    const needsRerun = exact || (cause && !suggestDiagnosis(key))
+    this.learned.set(name, isAmbiguous || needsRerun ? undefined : known)
   }
 
   /** Removes the queries that are known to differ and can reveal nothing new. */
@@ -213,6 +216,6 @@ function coversEveryResult({ known: { match } }: KnownCase): boolean {
 
 function serializeKey(key: DifferenceKey): string {
   const { oracle, kind, skeleton: shape, types, shows, format, limit, missing } = key
-  const rest = [key.edge, key.effect, key.suspects, key.code]
+  const rest = [key.edge, key.effect, key.suspects, key.code, key.lost, key.running, key.programs]
   return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing, ...rest])
 }

@@ -10,11 +10,14 @@ import { generalizeSymptom } from '../../group/identity/general-symptoms.js'
  * a function's wrong return type.
  */
 export function buildSystematicMatch(
-  key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'symptom' | 'uses' | 'fault'>,
+  key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'symptom' | 'uses' | 'fault' | 'lost'>,
   hasRightRows = false,
 ): KnownMatch | undefined {
   const { oracle, kind, uses = [] } = key
-  const always = uses.length === 0 ? generalizeSymptom(key) : undefined
+  // A process that dies has a bug in that statement. A missing error is covered only for its class.
+  if (key.lost === 'server' || key.symptom.outcomes?.actual === 'unknown crash') return undefined
+  const isGeneral = uses.length === 0 && kind !== 'crash' && kind !== 'hang'
+  const always = isGeneral ? generalizeSymptom(key) : undefined
   const isOnlyCount = kind === 'affected-rows' && hasRightRows && always !== undefined
   const isSystematic = isSystematicMismatch(key) && (kind !== 'type' || always !== undefined)
   if (!isSystematic && !isOnlyCount) return undefined

@@ -38,7 +38,8 @@ export async function diagnoseMismatch(
   if (isAbsent(sides.reference.facts) || evidence.concurrent) return undefined
   if (evidence.plan.steps.some((_, at) => isTakenForKeyword(evidence, at)))
     return { diagnosis: DIAGNOSES.keyword }
-  if (isInOtherSchema(found)) return diagnoseNoEffect('SET search_path')
+  if (isInOtherSchema(found))
+    return { ...diagnoseNoEffect('SET search_path'), ignored: ['SET search_path'] }
   if (hasLeftoverTempObject(evidence)) return { diagnosis: DIAGNOSES.inherited }
   return findSimulatedBug(found, sides, { settings, isExplained })
 }
@@ -68,7 +69,7 @@ export async function findSimulatedBug(
   ]
   for (const one of all.filter(isTried))
     if (await isHypothesisConfirmed(one, found, { sides, settings, isExplained }))
-      return { diagnosis: one.diagnosis, noEffect: one.noEffect }
+      return { diagnosis: one.diagnosis, noEffect: one.noEffect, ignored: one.ignored }
   return undefined
 }
 

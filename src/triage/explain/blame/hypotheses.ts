@@ -187,6 +187,7 @@ export function simulateNoEffect(
       const proof = isIdle ? buildBeginProof(sql) : buildRepeatProof(plan, at)
       const alone = {
         ...diagnoseNoEffect(name, isSecond),
+        ignored: [sql],
         plan: replaceWithNoOps(plan, [at]),
         proof,
       }
@@ -197,6 +198,7 @@ export function simulateNoEffect(
       if (all.length === 1 || all.at(-1) !== at) return alone
       const none = {
         ...diagnoseNoEffect(name),
+        ignored: acting.filter((one) => all.includes(one.at)).map((one) => one.sql),
         plan: replaceWithNoOps(plan, all),
         proof,
       }

@@ -1,4 +1,4 @@
-import { statementAt } from '../../../core/plan.js'
+import { type Plan, statementAt } from '../../../core/plan.js'
 import { isDataMismatch } from '../../../core/severity.js'
 import { changesSchema, mayChangeRows } from '../../../sql/statement-classes.js'
 import { statementKind } from '../../../sql/statement-kind.js'
@@ -16,11 +16,15 @@ export async function missesLastWrite(
   const { mismatch, code, stepIndex } = found.mismatch
   if (!subject.target.server || concurrent || isAbsent(reference.target)) return false
   if (!isDataMismatch(mismatch) && code !== 'unexpected-error') return false
-  const last = plan.steps.slice(0, stepIndex).findLastIndex((_, at) => {
+  const last = listEarlierWrites(plan, stepIndex).slice(-1)
+  return (
+    last.length > 0 && isHypothesisConfirmed({ plan: replaceWithNoOps(plan, last) }, found, context)
+  )
+}
+
+export function listEarlierWrites(plan: Plan, stepIndex: number | undefined): readonly number[] {
+  return [...plan.steps.slice(0, stepIndex).keys()].filter((at) => {
     const kind = statementKind(statementAt(plan, at)?.sql ?? '')
     return mayChangeRows(kind) || changesSchema(kind)
   })
-  return (
-    last >= 0 && isHypothesisConfirmed({ plan: replaceWithNoOps(plan, [last]) }, found, context)
-  )
 }

@@ -1,7 +1,9 @@
+import { isOutage, listKindsInFlight } from '../../../compare/outage.js'
 import { formatStoredSides } from '../../../compare/state-mismatch.js'
 import type { Evidence } from '../../../core/history.js'
+import type { LossExtent } from '../../../core/known.js'
 import type { DataEffect } from '../../../core/mismatch-code.js'
-import { statementsOf } from '../../../core/plan.js'
+import { type Plan, statementsOf } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
 import { isUnreadableChange, type Symptom } from '../../../core/symptom.js'
 import { printReplacement, SYMPTOMS } from '../../../core/symptom-text.js'
@@ -18,7 +20,7 @@ import {
 } from './difference-pattern.js'
 import { listInvolvedTypes } from './fingerprint.js'
 import { generalizeSymptom, treatUnreadAsRows } from './general-symptoms.js'
-import { getCulpritSql, moveToBlamedStep } from './signature.js'
+import { findLossExtent, getCulpritSql, moveToBlamedStep } from './signature.js'
 import { usesOf } from './uses.js'
 
 /** The properties of a mismatch that a known difference can match. */
@@ -58,6 +60,11 @@ export interface DifferenceKey {
   readonly effect?: DataEffect
   /** For wrong data in a table, what may have written it. It keeps bugs with one symptom apart until triage knows. */
   readonly suspects?: string
+  readonly lost?: LossExtent
+  /** For an outage, the kinds of statement that were in flight. */
+  readonly running?: readonly string[]
+  /** The programs of the case's concurrent clients. */
+  readonly programs?: readonly string[]
 }
 
 export function buildDifferenceKey(
@@ -83,6 +90,8 @@ export function buildDifferenceKey(
       : getCulpritSql(blamed, plan)
   const isOfAny = isSystematicMismatch({ kind: mismatch.mismatch, shows, symptom })
   const format = isOfAny ? undefined : formatOf(plan.steps[blamed.stepIndex ?? -1])
+  const lost = findLossExtent(mismatch, evidence)
+  const { concurrent } = evidence
   return {
     oracle,
     kind: mismatch.mismatch,
@@ -97,12 +106,21 @@ export function buildDifferenceKey(
     ...(format !== undefined && { format }),
     ...(mismatch.facts?.operations && { operations: mismatch.facts.operations }),
     ...(mismatch.facts?.effect && { effect: mismatch.facts.effect }),
+    ...(lost && { lost }),
+    ...(concurrent && { programs: listPrograms(concurrent.plan) }),
+    ...(concurrent &&
+      isOutage(mismatch) && { running: listKindsInFlight(concurrent.clients.flat()) }),
     ...findEdge(mismatch, evidence, types),
     missing: findMissingObject(mismatch, evidence),
     ...(mismatch.stepIndex === undefined
       ? { uses: usesOf(formatStoredSides(mismatch, evidence).join('\n')) }
       : { change: describeVersionChange(mismatch, evidence), uses: usesOf(text) }),
   }
+}
+
+/** Omits the clock, which every group of clients has. */
+export function listPrograms({ clients = [] }: Plan): readonly string[] {
+  return [...new Set(clients.map(({ program }) => program))].filter((one) => one !== 'storm-clock')
 }
 
 function isOnlyKnownByCode({ mismatch: kind, stepIndex, code }: Mismatch): boolean {

@@ -1,6 +1,7 @@
 import { findUnansweredWrite } from '../../../compare/consequences.js'
 import { volatileCall } from '../../../compare/determined/volatile.js'
 import type { Evidence, History } from '../../../core/history.js'
+import type { LossExtent } from '../../../core/known.js'
 import { findBlamedStatement, isLivenessCheck } from '../../../core/liveness-check.js'
 import type { DataEffect } from '../../../core/mismatch-code.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
@@ -52,6 +53,8 @@ export interface MismatchSignature {
   readonly needsLongValue?: boolean
   /** Set if a multi-statement text lost a write. A smaller case must still lose one. */
   readonly discardsWrite?: boolean
+  /** A case that only loses its connection does not reproduce a crash of the whole server. */
+  readonly lost?: LossExtent
   /** How many statements of each kind fail on the reference. A smaller case must not have more failures. */
   readonly failures: ReadonlyMap<string, number>
   /**
@@ -86,6 +89,7 @@ export function buildMismatchSignature(
     needsLongValue:
       hasLongValue(mismatch) && statementsOf(evidence.plan).some(({ sql }) => volatileCall(sql)),
     discardsWrite: findUnansweredWrite(evidence, mismatch) !== undefined,
+    lost: findLossExtent(mismatch, evidence),
     failures: countFailures(evidence.plan, evidence.reference),
     ...(isCompared && !blamesReference(evidence.plan, evidence.reference) && { blamesReference }),
     types,
@@ -132,6 +136,7 @@ function differsFromSignature(
     (signature.needsRow === true && mismatch.facts?.isQueryOnly === true) ||
     (signature.needsLongValue === true && !hasLongValue(mismatch)) ||
     (signature.discardsWrite === true && findUnansweredWrite(evidence, mismatch) === undefined) ||
+    (signature.lost === 'server' && findLossExtent(mismatch, evidence) === 'connection') ||
     !isKindSubset(getMismatchStatementKinds(mismatch, evidence.plan), signature.verbs) ||
     !isSameTemplate(summarizeOutcomes(mismatch, evidence).join(), signature.answers.join()) ||
     !isSamePattern(summarizePattern(mismatch, evidence, signature.types), signature) ||
@@ -184,6 +189,16 @@ export function mayReproduce(
 export function moveToBlamedStep(mismatch: Mismatch, plan: Plan): Mismatch {
   const stepIndex = mismatch.mismatch === 'crash' && findBlamedStatement(plan, mismatch.stepIndex)
   return typeof stepIndex === 'number' ? { ...mismatch, stepIndex } : mismatch
+}
+
+/** Undefined if the mismatch is not a lost connection, or if the state of the server is unknown. */
+export function findLossExtent(
+  { mismatch, stepIndex = -1 }: Mismatch,
+  { subject }: Evidence,
+): LossExtent | undefined {
+  const last = mismatch === 'crash' ? getLastOutcomeOfStep(subject, stepIndex) : undefined
+  if (last?.kind !== 'unknown' || last.isServerDown === undefined) return undefined
+  return last.isServerDown ? 'server' : 'connection'
 }
 
 export function getCulpritSql({ stepIndex }: { readonly stepIndex?: number }, plan: Plan): string {

@@ -1,0 +1,65 @@
+/** Limits a known difference to what its own case shows, where its match line alone would cover other bugs. */
+import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
+import type { KnownMatch } from '../../../core/known.js'
+import { type Plan, statementsOf } from '../../../core/plan.js'
+import { shortHash } from '../../../core/short-hash.js'
+import { OUTAGE_ORACLE } from '../../../core/verdict.js'
+import { normalizeIdentifier } from '../../../sql/identifiers.js'
+import { significantTokens } from '../../../sql/lexer.js'
+import { changesSearchPath, readSetting } from '../../../sql/setting.js'
+import { skeleton } from '../../../sql/skeleton.js'
+import { statementKind } from '../../../sql/statement-kind.js'
+import { type DifferenceKey, listPrograms } from '../../group/identity/difference-key.js'
+import { coversDifference } from './covers.js'
+import type { KnownCase } from './known-case.js'
+
+export function coversByEntry(entry: KnownCase, key: DifferenceKey): boolean {
+  const { match } = entry.known
+  const { plan } = entry.case
+  if (!coversDifference(match, key)) return false
+  if (needsOwnStatement(match, key))
+    return statementsOf(plan).some(({ sql }) => skeleton(sql) === key.skeleton)
+  // Neither an outage nor a symptom without its code says what the clients did.
+  const isVague = key.oracle === OUTAGE_ORACLE || (key.code && match.shows === key.shows)
+  return !isVague || !plan.clients || listPrograms(plan).some((one) => key.programs?.includes(one))
+}
+
+/** Without `lost`, a line for any statement shows neither a crash of the server nor a class of error. */
+function needsOwnStatement(match: KnownMatch, key: DifferenceKey): boolean {
+  if (match.skeleton !== ANY_STATEMENT || match.lost !== undefined) return false
+  const isUnanswered = key.kind === 'crash' || key.kind === 'hang'
+  return isUnanswered && (key.lost === 'server' || (match.shows ?? key.shows) !== key.shows)
+}
+
+/** Whether the entry's case has every setting and every form of ALTER among these statements without effect. */
+export function showsIgnored({ case: { plan } }: KnownCase, ignored: readonly string[]): boolean {
+  const own = statementsOf(plan).flatMap(({ sql }) => nameForm(sql) ?? [])
+  // The search path is set before every case.
+  const shown = own.length > 0 ? own : [SEARCH_PATH]
+  return ignored.flatMap((sql) => nameForm(sql) ?? []).every((form) => shown.includes(form))
+}
+
+const SEARCH_PATH = 'search_path'
+
+function nameForm(sql: string): string | undefined {
+  const kind = statementKind(sql)
+  if (kind.startsWith('ALTER'))
+    return skeleton(sql)
+      .match(/\b(?:ADD|DROP|RENAME|SET|TYPE|DEFAULT|NULL)\b/g)
+      ?.slice(0, 2)
+      .join()
+  if (!/^(?:SET|RESET|PRAGMA)$/.test(kind)) return undefined
+  if (changesSearchPath(sql)) return SEARCH_PATH
+  return normalizeIdentifier(readSetting(significantTokens(sql)).name?.text)
+}
+
+const HASH_DIGITS = 12
+
+/** Computes `KnownMatch.exact`. The text of a final state names its node, so it is left out. */
+export function hashExactCase(
+  plan: Plan,
+  { stepIndex, subject }: { readonly stepIndex?: number; readonly subject: string },
+): string {
+  const texts = statementsOf(plan).map(({ sql }) => significantTokens(sql).map(({ text }) => text))
+  return shortHash(JSON.stringify([texts, stepIndex === undefined || subject]), HASH_DIGITS)
+}
