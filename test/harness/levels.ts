@@ -15,9 +15,11 @@ const ESSENTIAL_FILES = {
   /** goldeneye changes only what it created, and prints no secret. */
   safety: [
     'test/cluster/safety.test.ts',
+    'test/ducklake-client/user-data.test.ts',
     'test/e2e/cli-clean.test.ts',
     'test/e2e/cli-file-secrets.test.ts',
     'test/e2e/cli-own-machine.test.ts',
+    'test/e2e/cli-reused-connections.test.ts',
     'test/e2e/cli-secrets.test.ts',
     'test/e2e/cli-url-secrets.test.ts',
     'test/e2e/cli-user-data.test.ts',

@@ -3,7 +3,8 @@ import type { SideSpecs } from '../../config/side-specs.js'
 import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
 import { FunctionCatalog } from '../../targets/containment/functions.js'
 import type { FileCopies } from '../../targets/containment/read-files.js'
-import type { ContainmentRules } from '../../targets/containment/rules.js'
+import { getSharedStatementReader } from '../../targets/containment/reader.js'
+import { type ContainmentRules, OWN_PROCESS } from '../../targets/containment/rules.js'
 
 /**
  * What plans may do outside their own schemas. The rules are the same on both sides, and stricter
@@ -25,6 +26,15 @@ export function buildContainmentRules(specs: SideSpecs): ContainmentRules {
     copies: describeCopies(specs),
     isOff: specs.unprotected !== undefined,
   }
+}
+
+/** The rules for the DuckLake clients of a command whose other targets have these rules. */
+export async function buildLakeClientRules(others: ContainmentRules): Promise<ContainmentRules> {
+  if (others.isOwnServer || others.isOff) return OWN_PROCESS
+  // The client runs the statements, so the server's functions do not matter.
+  const functions = new FunctionCatalog()
+  await functions.learnFrom(undefined, await getSharedStatementReader())
+  return { ...OWN_PROCESS, reachesServer: true, functions }
 }
 
 const ROLES = ['reference', 'subject', 'baseline'] as const

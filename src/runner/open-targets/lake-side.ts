@@ -6,6 +6,7 @@ import type { LakeCatalog } from '../../targets/ducklake/lake-catalog.js'
 import { findLakeExtensions } from '../../targets/ducklake/lake-extensions.js'
 import { openLakeTarget } from '../../targets/ducklake/open-lake.js'
 import { ducklake } from '../../targets/profile/ducklake.js'
+import { buildLakeClientRules } from './containment-rules.js'
 import { ensureDuckDBLibrary, reportTargetReplaced } from './duckdb-side.js'
 import { ensureLakeClient } from './lake-client.js'
 import { buildStorageError, openLakeStorage, openStorageControl } from './lake-storage.js'
@@ -29,6 +30,7 @@ export async function openLakeSide(
   const storage = around.lakeStorage && (await openLakeStorage(around.lakeStorage, around))
   const storageControl = storage && openStorageControl(storage, around)
   const opened = spec.catalog && (await openCatalog(spec.catalog))
+  const containment = await buildLakeClientRules(around.containment)
   const open = async (name: string, catalog: LakeCatalog): Promise<DuckLakeTarget> => {
     const { directory, secrets } = around
     const onReplaced = (death: string) => reportTargetReplaced(name, death, around.onIncident)
@@ -40,6 +42,7 @@ export async function openLakeSide(
       secrets,
       lakeStorage: storage,
       storageControl,
+      containment,
     }
     const target = await openLakeTarget(options, catalog)
     around.onOpened(() => target.close())

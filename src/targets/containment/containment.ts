@@ -1,5 +1,5 @@
 import { formatLimit, GRAMMAR_DEPTH_MAX } from '../../core/limits.js'
-import { type Token, wordOf } from '../../sql/lexer.js'
+import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
 import {
   getUnqualifiedName,
   listNameTokens,
@@ -15,6 +15,7 @@ import { buildObjectKey, CaseNames, toNamePart } from './case-names.js'
 import { mapDefaultSchemaChange, type TokenEdits } from './default-schema.js'
 import { redirectFiles } from './files.js'
 import { FunctionCatalog } from './functions.js'
+import { LakeClientGuard } from './lake-client.js'
 import { mapObjectName, type NameMappingContext } from './map-names.js'
 import { usesSessionState } from './pooled-state.js'
 import { redirectReads } from './read-files.js'
@@ -57,6 +58,7 @@ export class Containment {
   homeDatabase: string | undefined = 'memory'
   private readonly names = new CaseNames()
   private readonly wal = new WalReplayGuard()
+  private readonly lake = new LakeClientGuard()
 
   constructor(
     private readonly reader: StatementReader,
@@ -90,6 +92,12 @@ export class Containment {
       })
       if ('because' in contained) return this.addFlagHint(contained)
       const text = applyTokenEdits(slice.text, statement.tokens, contained.edits)
+      const { facts } = statement
+      const because =
+        this.rules.reachesServer && facts
+          ? this.lake.check(facts, significantTokens(text))
+          : undefined
+      if (because !== undefined) return this.addFlagHint(buildRejection(because))
       own.push({ ...slice, text })
       changes ||= contained.changes
       place = contained.after
@@ -107,9 +115,13 @@ export class Containment {
     return { kind: 'send', sql: joinPieces(sql, own), unqualified, changes, after }
   }
 
+  private get isShared(): boolean {
+    return !this.rules.isOwnServer || this.rules.reachesServer === true
+  }
+
   /** Appends the flag that would allow the rejected statement. */
   private addFlagHint({ because }: ContainmentRefusal): ContainmentRefusal {
-    const needsNoHint = this.rules.isOwnServer || because.includes('--') || because === POOLED
+    const needsNoHint = !this.isShared || because.includes('--') || because === POOLED
     return buildRejection(needsNoHint ? because : `${because} (--unprotected <database> allows it)`)
   }
 
@@ -216,9 +228,11 @@ export class Containment {
     tokens: readonly Token[],
     { temporary }: SessionNamespace,
   ): string | undefined {
-    const { isOwnServer, functions = EMPTY_CATALOG } = this.rules
-    if (isOwnServer || name.kind !== 'function' || name.use !== 'reads') return undefined
+    const { reachesServer, functions = EMPTY_CATALOG } = this.rules
+    if (!this.isShared || name.kind !== 'function' || name.use !== 'reads') return undefined
     const called = getUnqualifiedName(name, tokens)
+    // The client's extensions are known, and LakeClientGuard checks their calls.
+    if (reachesServer && !functions.isHarmful(called)) return undefined
     // For example, `${db:lake}.snapshots()`.
     const isQualified = name.end > name.start + 1 && toNamePart(tokens[name.start] as Token).isOwn
     const isOwn =

@@ -110,6 +110,10 @@ export class FunctionCatalog {
     return called?.every((name) => !this.refusal(getUnqualifiedName(name, tokens), [])) ?? false
   }
 
+  isHarmful(called: string): boolean {
+    return this.harmful.has(called)
+  }
+
   /**
    * Returns why a function must not be called, if it must not. `following`: the tokens after its
    * name. `isOwn`: the case created it.

@@ -11,6 +11,8 @@ export type ServerTrait = 'duckdb-file' | 'transaction-pool' | 'postgres'
 export interface ContainmentRules {
   /** goldeneye started the server and stops it after the run, so settings and extensions may change. */
   readonly isOwnServer: boolean
+  /** The process is goldeneye's own, but it is a DuckLake client with its catalog on an external server. */
+  readonly reachesServer?: boolean
   /** The user declared the database of every external server disposable. */
   readonly isDisposable?: boolean
   /** The endpoint has a folder for the case's files. */
@@ -29,3 +31,6 @@ export interface ContainmentRules {
 
 /** Rules for goldeneye's own statements, and for a database that the user named with `--unprotected`. */
 export const UNPROTECTED: ContainmentRules = { isOwnServer: true, hasFiles: true, isOff: true }
+
+/** Rules for a DuckDB process that goldeneye started. */
+export const OWN_PROCESS: ContainmentRules = { isOwnServer: true, hasFiles: true, copies: 'all' }

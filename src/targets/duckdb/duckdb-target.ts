@@ -17,7 +17,7 @@ import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Binder, type BinderOptions, type SecretSource } from '../binder.js'
 import { Containment } from '../containment/containment.js'
 import { getSharedStatementReader } from '../containment/reader.js'
-import type { ContainmentRules } from '../containment/rules.js'
+import { type ContainmentRules, OWN_PROCESS } from '../containment/rules.js'
 import { getFirstCell } from '../first-cell.js'
 import { sumProcessTreeUsage } from '../processes/usage.js'
 import { readState } from '../state-queries.js'
@@ -76,8 +76,6 @@ export interface DuckDBTargetOptions {
   /** Called after a dead process has been replaced, with the reason why it ended. */
   readonly onReplaced?: (death: string) => void
 }
-
-const OWN_PROCESS: ContainmentRules = { isOwnServer: true, hasFiles: true, copies: 'all' }
 
 const INTERRUPT_GRACE_MS = 2000
 const START_ATTEMPTS_MAX = 3

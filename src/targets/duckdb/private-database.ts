@@ -7,7 +7,7 @@ import { Binder } from '../binder.js'
 import { HOME } from '../containment/case-names.js'
 import { Containment } from '../containment/containment.js'
 import { getSharedStatementReader } from '../containment/reader.js'
-import { type ContainmentRules, UNPROTECTED } from '../containment/rules.js'
+import { OWN_PROCESS, UNPROTECTED } from '../containment/rules.js'
 import { createManagedFolder } from '../processes/managed-folder.js'
 import { resolveCopiesFolder } from '../user-files.js'
 import { AnnouncedStatements } from './announced-statements.js'
@@ -21,7 +21,6 @@ export type RunStep = (step: Step) => Promise<Outcome | undefined>
 /** `as-written` sends SQL unchanged. `guarded` rewrites its names and paths, as for any case. */
 export type PrivateMode = 'as-written' | 'guarded'
 
-const GUARDED: ContainmentRules = { isOwnServer: true, hasFiles: true, copies: 'all' }
 export const PRIVATE_SCHEMA = 'goldeneye_private'
 const TIMEOUT_MS = 20_000
 
@@ -70,7 +69,7 @@ async function lendDatabase<T>(
       binder: new Binder(PRIVATE_SCHEMA, { files, secrets: (name) => `secret_${name}` }),
       containment: new Containment(
         await getSharedStatementReader(),
-        mode === 'guarded' ? GUARDED : UNPROTECTED,
+        mode === 'guarded' ? OWN_PROCESS : UNPROTECTED,
       ),
       announced: new AnnouncedStatements(),
       interruptGraceMs: 0,

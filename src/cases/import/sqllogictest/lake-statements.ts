@@ -5,6 +5,7 @@ import { splitStatements } from '../../../sql/split.js'
 import { parseStringLiteral } from '../../../sql/string-value.js'
 import { applyTextEdits, type TextEdit } from '../../../sql/text-edits.js'
 import { buildDatabasePlaceholder } from '../../../targets/containment/case-names.js'
+import { findLakeHazard } from '../../../targets/containment/lake-client.js'
 
 /** `skip` skips only this statement. `leave` also skips the rest of the file. */
 export type AdaptedStatement =
@@ -15,7 +16,6 @@ export type AdaptedStatement =
 const CASE_LAKE = "'ducklake:${db:lake}'"
 const METADATA_PREFIX = '__ducklake_metadata_'
 const CATALOG_OPTIONS = /^(?:METADATA_(?:CATALOG|SCHEMA)|META_TYPE)$/i
-const OWN_FILE = /^'\$\{dir:test\}(?!.*\.\.)/
 
 /**
  * Moves the catalog of a test file's first lake to the target. The metadata database reaches every schema of the
@@ -42,7 +42,7 @@ export class LakeStatements {
     const edits: TextEdit[] = []
     for (const { text, start, end } of splitStatements(sql)) {
       const tokens = significantTokens(text)
-      const because = findHazard(tokens)
+      const because = findLakeHazard(tokens)
       if (because !== undefined) return { kind: 'leave', because }
       const isAttach = /^attach$/i.test(tokens[0]?.text ?? '')
       edits.push({
@@ -109,21 +109,4 @@ export class LakeStatements {
     })
     return applyTextEdits(sql, edits)
   }
-}
-
-/**
- * Detects calls that reach outside the case. The guard allows any function here, because goldeneye
- * owns the client process.
- */
-function findHazard(tokens: readonly Token[]): string | undefined {
-  for (const [at, { text }] of tokens.entries()) {
-    if (tokens[at + 1]?.text !== '(') continue
-    const name = normalizeIdentifier(text)
-    if (name.startsWith('postgres_')) return `calls ${name}(), which bypasses the statement guard`
-    if (name !== 'ducklake_add_data_files') continue
-    const [, , files = []] = splitAtCommas(tokens.slice(at + 2, findClosingBracket(tokens, at + 1)))
-    if (!files.every((one) => OWN_FILE.test(one.text) || /^[[\],]$/.test(one.text)))
-      return 'adds files from outside the test folder to a lake, which may delete them'
-  }
-  return undefined
 }
