@@ -175,9 +175,9 @@ function chooseWorkers(
 ): Workers | undefined {
   if (search.workers !== undefined) return createFixedWorkers(search.workers, open)
   const needsOneCase = specs.serverLog !== undefined || opened.restart !== undefined
-  return needsOneCase || !canIsolateCases(opened.sides.profile)
-    ? undefined
-    : new AutomaticWorkers(open, (wanted) => countConnections(opened.sides.subject, wanted))
+  if (needsOneCase || !canIsolateCases(opened.sides.profile)) return undefined
+  const count = (wanted: number) => countConnections(opened.sides.subject, wanted)
+  return new AutomaticWorkers(open, areSidesDisposable(specs) ? count : undefined)
 }
 
 function describeSkippedWorkloads(

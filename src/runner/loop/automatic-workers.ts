@@ -53,10 +53,13 @@ export class AutomaticWorkers implements Workers {
   private sampleMs = SAMPLE_MS
   private load = NO_LOAD
 
-  /** `countConnections` returns how many of the wanted connections the server accepts at the same time. */
+  /**
+   * `countConnections` returns how many of the wanted connections the server accepts at the same time.
+   * That fills the server for a moment, so omit it if others use the server. It then gets few workers.
+   */
   constructor(
     private readonly open: (count: number) => Promise<readonly Sides[]>,
-    private readonly countConnections: (wanted: number) => Promise<number>,
+    private readonly countConnections: ((wanted: number) => Promise<number>) | undefined,
     private readonly readLoad: () => LoadSample = readMachineLoad,
   ) {}
 
@@ -93,9 +96,10 @@ export class AutomaticWorkers implements Workers {
   /** A server that has no room for this many workers keeps half of its free connections for other clients. */
   private async limitToServer(count: number): Promise<void> {
     const wanted = count * CONNECTIONS_PER_WORKER
-    const accepted = await this.countConnections(wanted)
-    const fitting = Math.floor(accepted / 2 / CONNECTIONS_PER_WORKER)
-    if (accepted < wanted) this.max = Math.max(this.count, fitting)
+    const accepted = await this.countConnections?.(wanted)
+    if (accepted === undefined) this.max = BUSY_WORKERS_MAX
+    else if (accepted < wanted)
+      this.max = Math.max(this.count, Math.floor(accepted / 2 / CONNECTIONS_PER_WORKER))
   }
 
   backOff(): void {

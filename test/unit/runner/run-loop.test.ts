@@ -113,11 +113,11 @@ test('triage runs when it is due, and after the last case', async () => {
 })
 
 /** Workers on a simulated machine. `work` simulates seconds of passing cases under the given load. */
-function simulateMachine(open = openLanes, connectionsMax = Infinity) {
+function simulateMachine(open = openLanes, connectionsMax: number | 'shared' = Infinity) {
   const load = { elapsedMs: 0, ownMs: 0, idleMs: 0 }
   const workers = new AutomaticWorkers(
     open,
-    async (wanted) => Math.min(wanted, connectionsMax),
+    connectionsMax === 'shared' ? undefined : async (wanted) => Math.min(wanted, connectionsMax),
     () => ({ ...load }),
   )
   const work = async (seconds: number, ownShare: number, idleCores: number) => {
@@ -154,6 +154,11 @@ test.each([
   [10, 4],
 ])('with room for %i connections, waiting cases get %i workers', async (connections, expected) => {
   expect(await simulateMachine(openLanes, connections).work(60, 0.05, 3)).toBe(expected)
+})
+
+test('a server that others use gets four workers at most, however long the cases wait', async () => {
+  const { workers, work } = simulateMachine(openLanes, 'shared')
+  expect([await work(60, 0.05, 3), workers.mostUsed]).toEqual([4, 4])
 })
 
 test('automatic workers stay below a count whose connections were refused', async () => {

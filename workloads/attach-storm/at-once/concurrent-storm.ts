@@ -115,7 +115,9 @@ export const attachStormConcurrent = defineWorkload({
     const kind = choosePlaceKind(supports)
     return fc
       .constantFrom(...(isBrief ? BRIEF_SHAPES : Object.keys(SHAPES)))
-      .map((shape) => planOf({ shape, sessions: DEFAULT_RUN_SESSIONS, kind, isBrief }))
+      .map((shape) =>
+        planOf({ shape, sessions: DEFAULT_RUN_SESSIONS, kind, isBrief, yields: true }),
+      )
   }),
 })
 
@@ -198,14 +200,18 @@ function buildBaselinePhase(number: number): Phase {
 
 /** A small storm, after which all resources must return to their previous levels. */
 function buildRepetitionPhase(repeated: number): Phase {
-  return (at, { sessions, kind, isBrief }) => {
+  return (at, { sessions, kind, isBrief, yields }) => {
     const count = Math.min(sessions, isBrief ? BRIEF_REPEATED_SESSIONS : REPEATED_SESSIONS)
     return [
       buildClockClient(at, { sessions: count, timeMs: QUIET_MS }),
       ...listNumbersFromOne(count).map((number) => ({
         session: `r${repeated}_${number}`,
         program: stormSession.name,
-        args: { number: (repeated + 1) * SESSIONS_MAX + number, ...kind },
+        args: {
+          number: (repeated + 1) * SESSIONS_MAX + number,
+          ...(yields && { yields }),
+          ...kind,
+        },
         at,
       })),
     ]
@@ -225,11 +231,13 @@ interface StormOptions {
   readonly kind: PlaceKind
   /** Keeps every phase, but makes each as short as it can be. */
   readonly isBrief?: boolean
+  /** The user has not asked for many sessions, so they stop if the server is full. */
+  readonly yields?: true
 }
 
 function buildStormPhase(
   at: number,
-  { shape, sessions, kind, isBrief }: StormOptions,
+  { shape, sessions, kind, isBrief, yields }: StormOptions,
 ): readonly ClientSpec[] {
   const cycles = isBrief || sessions > MANY_SESSIONS_THRESHOLD ? 2 : 4
   const times = SHAPES[shape] as LoadShape
@@ -249,6 +257,7 @@ function buildStormPhase(
         cycles,
         ...times(number, sessions),
         keeps: number % KEEPS_EVERY === 0,
+        ...(yields && { yields }),
         ...kind,
       },
       at,

@@ -31,6 +31,8 @@ const DEFAULTS = {
   meets: 0,
   /** If the endpoint is unreachable, retry until the phase ends. */
   patient: false,
+  /** Stop once any login fails, to leave a full server to its other clients. */
+  yields: false,
   /** Leave the last database attached. */
   keeps: false,
   schemas: false,
@@ -63,8 +65,10 @@ function* runStormSession(args: SessionArgs, { share }: ClientCall): Client {
   for (let cycle = 0; cycle < args.cycles && !isOver(); cycle += 1) {
     if (cycle > 0) yield* waitMilliseconds(args.pauseMs)
     if (cycle > 0) yield* waitAtBarrier(storm, args.meets * cycle)
-    if (isOver()) break
+    if (isOver() || (args.yields && storm.isFull)) break
+    let isLoggedIn = false
     const onConnected = () => {
+      isLoggedIn = true
       storm.connected += 1
       return runRoutineUntil(isOver, runCycle(args, cycle, { storm, held }))
     }
@@ -73,6 +77,7 @@ function* runStormSession(args: SessionArgs, { share }: ClientCall): Client {
       yield* waitMilliseconds(RETRY_MS)
       yield* withConnection(onConnected)
     }
+    storm.isFull ||= args.yields && !isLoggedIn
     storm.arrived += 1
   }
   if (!args.keeps) yield* detachHeldWithRetries(held, isOver)
@@ -80,7 +85,8 @@ function* runStormSession(args: SessionArgs, { share }: ClientCall): Client {
 }
 
 function* waitAtBarrier(storm: Storm, count: number): ClientRoutine<void> {
-  while (storm.arrived < count && !storm.isOver) yield* waitMilliseconds(BARRIER_POLL_MS)
+  while (storm.arrived < count && !storm.isOver && !storm.isFull)
+    yield* waitMilliseconds(BARRIER_POLL_MS)
 }
 
 interface HeldPlace {

@@ -19,6 +19,8 @@ export interface Storm {
   connected: number
   /** No client could connect during a whole phase, so later phases are skipped. */
   isAway: boolean
+  /** A login has failed, so sessions that yield start no further cycle. */
+  isFull: boolean
   canDiscard: boolean
   /** The latest read of each session that is waiting for all nodes to converge. */
   readonly lists: Map<string, string>
@@ -35,6 +37,7 @@ export const newStorm = (): Storm => ({
   arrived: 0,
   connected: 0,
   isAway: false,
+  isFull: false,
   canDiscard: true,
   lists: new Map(),
   levels: new Map(),
