@@ -39,6 +39,16 @@ test('a session also leaves that database if a protocol violation ends it', asyn
   expect(counts.staleConnections).toBe(0)
 })
 
+test('a session also leaves that database if a timeout ends it', { tags: 'slow' }, async () => {
+  const { url, counts } = await startReusingServer()
+  const flags = ['--subject', url, '--reduce-budget', '0', '--timeout', '2s']
+  const place = createProject('SELECT 1 AS stuck;')
+  const { code, stdout, stderr } = await goldeneye(place, ['replay', 'corpus/a.case.sql', ...flags])
+  expect(code, stdout + stderr).toBe(1)
+  expect(counts.usedDatabases).toBeGreaterThan(0)
+  expect(counts.staleConnections).toBe(0)
+})
+
 test('a login that fails because of an earlier case is not a regression', async () => {
   const place = createProject()
   const small = [...CORPUS_ONLY, '--runs', '1']

@@ -6,7 +6,8 @@ const FATAL = 'SFATAL\0CXX000\0Mthe default database of this connection does not
 
 /**
  * Starts a DuckDB server behind a proxy that imitates a server that reuses its DuckDB connections.
- * If a session closes while it is in one of its own databases, later logins fail. A query for `garbled` gets an invalid response.
+ * If a session closes while it is in one of its own databases, later logins fail. A query for `garbled` gets an invalid response,
+ * and a session that sends one for `stuck` gets no more responses.
  */
 export async function startReusingServer({ ignoresReset = false, failuresPerSession = 1 } = {}) {
   const { port: upstream } = await startServer()
@@ -23,6 +24,7 @@ export async function startReusingServer({ ignoresReset = false, failuresPerSess
         counts.usedDatabases += 1
       }
       if (bytes.includes('RESET search_path') && !ignoresReset) isMoved = false
+      if (bytes.includes('stuck')) backend.unpipe(client)
       if (bytes.includes('garbled')) client.write('?\0\0\0\x04')
       if (bytes.toString('latin1').endsWith('X\0\0\0\x04')) release()
     })

@@ -49,11 +49,13 @@ export class WireConnection {
   diedAtMs: number | undefined
   /** The last warnings and notices, oldest first. */
   readonly notices: string[] = []
-  /** Statements to send without waiting for results, if a protocol violation ends the connection. */
+  /** Statements to send without waiting for results, if a protocol violation or a timeout ends the connection. */
   cleanupSql: readonly string[] = []
   private exchange: Exchange | undefined
   /** A protocol violation that arrived while the connection was idle. It becomes the next batch's reply. */
   private stray: WireViolation | undefined
+  /** A busy server that found the socket closed when it responds would not read the cleanup statements. */
+  private isLeftOpen = false
   private bytesReceived = 0
   private pause: NodeJS.Timeout | undefined
 
@@ -101,7 +103,9 @@ export class WireConnection {
 
   /** Ends the current batch with an `unknown` outcome and closes the connection. */
   abandon(unknown: Omit<Unknown, 'kind'>): void {
-    this.cut({ kind: 'unknown', ...unknown }, unknown.detail)
+    const last = { kind: 'unknown', ...unknown } as const
+    if (unknown.reason === 'timeout') this.leave(last, unknown.detail, { isBusy: true })
+    else this.cut(last, unknown.detail)
   }
 
   /**
@@ -115,6 +119,7 @@ export class WireConnection {
 
   /** Sends Terminate, and destroys the socket if the endpoint takes too long to close it. */
   async close(): Promise<void> {
+    if (this.isLeftOpen) return
     await closeSocketGracefully(
       this.socket,
       this.socket.writableEnded ? undefined : serialize.end(),
@@ -219,15 +224,21 @@ export class WireConnection {
 
   private failWithViolation(violation: WireViolation): void {
     if (!this.exchange) this.stray = violation
-    const death = `the endpoint broke the protocol: ${violation.what}`
-    if (this.cleanupSql.length === 0) {
-      this.cut(violation.asOutcome(), death)
+    this.leave(violation.asOutcome(), `the endpoint broke the protocol: ${violation.what}`)
+  }
+
+  /** Reads no further response, but the server probably still executes statements, at once or when it is free again. */
+  private leave(last: Outcome, death: string, { isBusy = false } = {}): void {
+    if (this.cleanupSql.length === 0 || this.death !== undefined) {
+      this.cut(last, death)
       return
     }
-    // The responses cannot be trusted any more, but the server probably still executes statements.
-    this.markDead(violation.asOutcome(), death)
+    this.markDead(last, death)
     const queries = this.cleanupSql.map((sql) => serialize.query(sql))
-    void closeSocketGracefully(this.socket, Buffer.concat([...queries, serialize.end()]))
+    const bytes = Buffer.concat([...queries, serialize.end()])
+    this.isLeftOpen = isBusy
+    if (isBusy) this.socket.unref().end(bytes)
+    else void closeSocketGracefully(this.socket, bytes)
   }
 
   /** Marks the connection as lost. The first reason is kept. */
