@@ -41,6 +41,9 @@ test('a default DuckLake is found although current_database() hides it, and need
     { name: 'memory', storage: 'memory' },
   ])
 
+  const withoutList = (sql: string) => query(sql.replace('duckdb_databases', 'no_such_function'))
+  expect(await findDefaultCatalogs(withoutList)).toMatchObject([{ storage: 'unknown' }])
+
   await query('USE sales')
   const catalogs = await findDefaultCatalogs(query, 'memory')
   expect(() => verifyCatalogs('db:1', catalogs)).toThrow('sales on db:1: it is a DuckLake')
@@ -53,6 +56,8 @@ test('a default DuckLake is found although current_database() hides it, and need
   )
   expect(await query('SELECT count(*) FROM sales.snapshots()')).toMatchObject({ rows: [['1']] })
   expect(await narrowCatalogs(catalogs, 'goldeneye_1', query)).toMatchObject([{ name: 'sales' }])
+
+  expect(await findDefaultCatalogs(withoutList)).toMatchObject([{ storage: 'ducklake' }])
 
   const withoutPath = (sql: string) => query(sql.replace('in_search_path', 'no_such_function'))
   expect(await findDefaultCatalogs(withoutPath)).toContainEqual({

@@ -256,3 +256,16 @@ test.each([...MANNERS, 'has a status for each client'] as const)(
     expect(await ask(server, 'FROM theirs')).toEqual([{ i: 1 }])
   },
 )
+
+test('a shared connection is also refused if the server hides its databases', async () => {
+  const server = await sharedServer('reports errors', 'duckdb_databases')
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'one.sql'), 'BEGIN;\nROLLBACK;\n')
+  for (const sql of ['CREATE TABLE theirs (i INTEGER)', 'BEGIN', 'INSERT INTO theirs VALUES (1)'])
+    await ask(server, sql)
+  const { code, stderr } = await goldeneye(place, ['replay', 'one.sql', '--subject', server.url])
+  expect([code, stderr]).toEqual([2, expect.stringContaining('all clients on one connection')])
+  await ask(server, 'COMMIT')
+  expect(await ask(server, 'FROM theirs')).toEqual([{ i: 1 }])
+  expect(await ask(server, 'SELECT name FROM duckdb_variables()')).toEqual([])
+})

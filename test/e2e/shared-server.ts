@@ -22,11 +22,11 @@ export interface SharedServer {
  * small servers without sessions. With `closes at errors`, it also always reports that no
  * transaction is open.
  */
-export async function sharedServer(manner: ErrorManner): Promise<SharedServer> {
+export async function sharedServer(manner: ErrorManner, lacks?: string): Promise<SharedServer> {
   const local = await openLocalEngine({ path: ':memory:' })
   const only = await local.open()
   const sent: { sql: string; atMs: number }[] = []
-  const engine = { open: async () => sessionOn(only, { manner, sent, inTurn }) }
+  const engine = { open: async () => sessionOn(only, { manner, sent, inTurn, lacks }) }
   const inTurn = pLimit(1)
   const place = { host: '127.0.0.1', port: 0 }
   const options = { ...place, engine, mutations: NO_MUTATIONS } as const
@@ -82,11 +82,13 @@ export async function serverWithPoolOfOne(): Promise<string> {
 
 interface Sharing {
   readonly manner: ErrorManner
+  /** A function that the server does not have. */
+  readonly lacks?: string
   readonly sent: { sql: string; atMs: number }[]
   readonly inTurn: <T>(act: () => Promise<T>) => Promise<T>
 }
 
-function sessionOn(only: EngineSession, { manner, sent, inTurn }: Sharing): EngineSession {
+function sessionOn(only: EngineSession, { manner, sent, inTurn, lacks }: Sharing): EngineSession {
   const closes = manner === 'closes at errors'
   let running = 0
   let isTold = manner === 'reports errors'
@@ -107,7 +109,7 @@ function sessionOn(only: EngineSession, { manner, sent, inTurn }: Sharing): Engi
     execute: (sql, parameters) => {
       sent.push({ sql, atMs: Date.now() })
       isTold ||= !closes && /^\s*BEGIN/i.test(sql)
-      return run(() => only.execute(sql, parameters))
+      return run(() => only.execute(lacks ? sql.replaceAll(lacks, 'unknown') : sql, parameters))
     },
     status: () => (isTold ? only.status() : 'I'),
     cancel: () => (running > 0 ? only.cancel() : undefined),

@@ -15,6 +15,8 @@ export interface Catalog {
 }
 
 const DATABASES = 'SELECT database_name, type, path FROM duckdb_databases() WHERE NOT internal'
+/** Every lake has this macro. PostgreSQL, where a user's function could have its name, rejects the syntax. */
+const SNAPSHOTS = 'FROM snapshots() SELECT snapshot_id LIMIT 0'
 
 /**
  * Finds the candidates for the default catalog without writing anything. Servers rewrite `current_database()`, so
@@ -28,6 +30,9 @@ export async function findDefaultCatalogs(
   const all = await listCatalogs(query, DATABASES)
   if (all.length === 0) {
     const current = readShapedValue(await query('SELECT current_database()'), TEXT_CELL)
+    const snapshots = await query(SNAPSHOTS)
+    const isLake = snapshots.kind === 'rows' && snapshots.columns[0]?.name === 'snapshot_id'
+    if (isLake) return [{ name: current ?? asked ?? '', storage: 'ducklake' }]
     return [...new Set([current, asked])].flatMap((name) =>
       name ? { name, storage: 'unknown' } : [],
     )

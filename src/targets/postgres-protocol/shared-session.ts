@@ -1,6 +1,6 @@
 import { isSuccess, isTimeout, type Outcome } from '../../core/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
-import { parseOwnName } from '../own-names.js'
+import { OWN_PREFIX, parseOwnName } from '../own-names.js'
 import { ANY_CELL, INTEGER_CELL, readShapedRows, readShapedValue } from '../result-shape.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
@@ -59,38 +59,49 @@ const CONNECTION_SQL =
 /** A pool may give two clients the same connection in turn, but not whenever they ask concurrently. */
 const CONCURRENT_ROUNDS = 3
 
-/** Whether a new client gets the DuckDB connection of `first`. It only reads, and opens no transaction. */
+/** Whether a new client gets the DuckDB connection of `first`. It writes nothing, and opens no transaction. */
 export async function sharesConnection(node: Node, first: PgLink): Promise<boolean> {
-  if (ORIGINAL_SETTINGS.get(node)?.path === undefined) {
-    const outcome = await first.query('SELECT 1', LIMITS)
-    return outcome.kind === 'error' && /transaction is aborted/i.test(outcome.message)
-  }
-  const identify = async (link: PgLink) => {
-    const outcome = await link.query(CONNECTION_SQL, { ...LIMITS, timeoutMs: IDENTIFY_TIMEOUT_MS })
+  const limits = { ...LIMITS, timeoutMs: IDENTIFY_TIMEOUT_MS }
+  const identify = async (link: PgLink, sql: string) => {
+    const outcome = await link.query(sql, limits)
     const [connection, transaction] =
       readShapedRows(outcome, [INTEGER_CELL, INTEGER_CELL])?.[0] ?? []
     return { connection, transaction: Number(transaction) }
   }
-  const before = await identify(first)
-  if (!before.connection) return false
-  const opening = PgLink.open({
-    ...node.settings,
-    connectTimeoutMs: node.settings.connectTimeoutMs ?? SECOND_LOGIN_MS,
-  })
-  const isShared = await withPgLink(opening, async (second) => {
-    const other = await identify(second)
-    if (other.connection !== before.connection) return false
-    const after = await identify(first)
-    const steps = [other.transaction - before.transaction, after.transaction - other.transaction]
-    // Inside a client's open transaction, the id does not change.
-    if (!steps.every((step) => step > 0) && !steps.every((step) => step === 0)) return false
-    for (let round = 0; round < CONCURRENT_ROUNDS; round += 1) {
-      const [one, two] = await Promise.all([identify(first), identify(second)])
-      if (one.connection !== two.connection) return false
-    }
-    return true
-  })
-  return isShared === true
+  const compare = async (sql: string): Promise<boolean | undefined> => {
+    const before = await identify(first, sql)
+    if (!before.connection) return undefined
+    const opening = PgLink.open({
+      ...node.settings,
+      connectTimeoutMs: node.settings.connectTimeoutMs ?? SECOND_LOGIN_MS,
+    })
+    const isShared = await withPgLink(opening, async (second) => {
+      const other = await identify(second, sql)
+      if (other.connection !== before.connection) return false
+      const after = await identify(first, sql)
+      const steps = [other.transaction - before.transaction, after.transaction - other.transaction]
+      // Inside a client's open transaction, the id does not change.
+      if (!steps.every((step) => step > 0) && !steps.every((step) => step === 0)) return false
+      for (let round = 0; round < CONCURRENT_ROUNDS; round += 1) {
+        const [one, two] = await Promise.all([identify(first, sql), identify(second, sql)])
+        if (one.connection !== two.connection) return false
+      }
+      return true
+    })
+    return isShared === true
+  }
+  if (ORIGINAL_SETTINGS.get(node)?.path === undefined) {
+    const outcome = await first.query('SELECT 1', LIMITS)
+    return outcome.kind === 'error' && /transaction is aborted/i.test(outcome.message)
+  }
+  const isShared = await compare(CONNECTION_SQL)
+  if (isShared !== undefined) return isShared
+  // The server hides its databases, but a variable belongs to one connection, too.
+  const name = `${OWN_PREFIX}connection_${process.pid}`
+  if (!isSuccess(await first.query(`SET VARIABLE ${name} = '1'`, limits))) return false
+  const seesVariable = await compare(`SELECT getvariable('${name}'), '0'`)
+  await first.query(`RESET VARIABLE ${name}`, limits)
+  return seesVariable === true
 }
 
 /** Returns the ROLLBACK's outcome, or undefined if the connection fails. */
