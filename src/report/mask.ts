@@ -6,6 +6,9 @@ import {
   maskPasswords,
   wholeWordPattern,
 } from '../core/secret.js'
+import { listUrlSecrets } from '../targets/postgres-protocol/settings/url-secrets.js'
+
+import type { RunEvent } from './events.js'
 
 export type Masker = (text: string) => string
 
@@ -46,6 +49,16 @@ export function maskDeep(value: unknown, mask: Masker): unknown {
       UNMASKED_KEYS.test(key) && typeof item === 'string' ? item : maskDeep(item, mask),
     ]),
   )
+}
+
+/** Masks the secrets of the URLs with which a run was started, if its log has any. */
+export function maskUrlSecrets(events: readonly RunEvent[]): readonly RunEvent[] {
+  const secrets: string[] = []
+  maskDeep(events[0], (text) => {
+    secrets.push(...listUrlSecrets(text).filter((one) => !one.includes(MASK)))
+    return text
+  })
+  return secrets.length === 0 ? events : (maskDeep(events, createMasker(secrets)) as RunEvent[])
 }
 
 function listSecretEncodings(secret: string): readonly string[] {

@@ -8,6 +8,7 @@ import { type FindingSummary, isCounted } from './findings.js'
 import { replayLines } from './format.js'
 import { renderReportPage } from './html/page.js'
 import { excerptStoredCases } from './long-texts.js'
+import { maskUrlSecrets } from './mask.js'
 import { readEvents } from './read-events.js'
 import { type RunSummary, summarizeRun } from './summary.js'
 import { formatCodeQualityReport } from './writers/codequality.js'
@@ -36,7 +37,7 @@ interface ReportFile {
 }
 
 export function readRun(folder: string): RunSummary {
-  return summarizeRun(readEvents(join(folder, EVENTS_FILE)))
+  return summarizeRun(maskUrlSecrets(readEvents(join(folder, EVENTS_FILE))))
 }
 
 /** Regenerates all reports from the event log, overwriting any edits. Throws UsageError. */

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import pg from 'pg'
 import { expect, test } from 'vitest'
+import { storedPath } from '../promises/stored.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { type Ended, newPlace, type Place, start, until } from './cli.js'
 import { writeFixedWorkloads } from './fixed-workloads.js'
@@ -89,4 +90,18 @@ test.each([
   await client.end()
   running.kill('SIGINT')
   expect(findLeaks(place, await running.ended)).toEqual([])
+})
+
+test('report masks the tokens that the log of an earlier release holds', async () => {
+  const place = newPlace()
+  const [run, log] = [join(place.folder, 'run'), join(place.folder, 'run/events.ndjson')]
+  cpSync(storedPath('5caffb6f/runs/2027-01-08T185316Z-replay-b6d3'), run, { recursive: true })
+  const url = `postgres://u@db.example/${encodeURIComponent(DATABASE)}?options=${encodeURIComponent(OPTIONS)}`
+  const events = readFileSync(log, 'utf8').replaceAll(/lab:(?:nodes=1,)?mutant=[\w+,=-]+/g, url)
+  expect(events).toContain('hunter2')
+  writeFileSync(log, events)
+  const ended = await start(place, ['report', 'run']).ended
+  expect(readFileSync(join(run, 'summary.md'), 'utf8')).toContain('db.example')
+  rmSync(log)
+  expect(findLeaks(place, ended)).toEqual([])
 })

@@ -7,7 +7,7 @@ import { writeOrThrowUsageError } from '../../core/write-errors.js'
 import { decideExitCode } from '../../report/decide.js'
 import { EVENTS_FILE, EventLog } from '../../report/event-log.js'
 import { copyStoredTexts } from '../../report/long-texts.js'
-import { createMasker } from '../../report/mask.js'
+import { createMasker, maskUrlSecrets } from '../../report/mask.js'
 import { readEvents } from '../../report/read-events.js'
 import { readRun } from '../../report/render.js'
 import { findRunFolders } from '../../report/runs.js'
@@ -25,7 +25,7 @@ export function mergeShards(folders: readonly string[], flags: RunOptions): RunO
   const output = resolveOutput(flags, loadConfig(flags.config ?? getConfigPathFromEnv()))
   const runs = new Map(folders.flatMap(findRunFolders).map((folder) => [basename(folder), folder]))
   const logs = new Map([...runs.values()].map((run) => [run, readEvents(join(run, EVENTS_FILE))]))
-  const { started, events, missing } = mergeShardLogs([...logs.values()])
+  const { started, events, missing } = mergeShardLogs([...logs.values()].map(maskUrlSecrets))
   const startedMs = clock.nowMs()
   let t = 0
   const log = EventLog.open({

@@ -3,13 +3,10 @@ import { resolveReportsFolder } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
 import { writeWholeFile } from '../../core/files/write-file.js'
 import { LAUNCHER } from '../../core/launcher.js'
-import { EVENTS_FILE } from '../../report/event-log.js'
 import { type PastRun, toPastRun } from '../../report/history/past-run.js'
 import { formatHistorySummary, renderHistoryPage } from '../../report/html/history-page.js'
-import { readEvents } from '../../report/read-events.js'
-import { formatDisplayPath } from '../../report/render.js'
+import { formatDisplayPath, readRun } from '../../report/render.js'
 import { findRunFolders } from '../../report/runs.js'
-import { summarizeRun } from '../../report/summary.js'
 import { printLine, printStderrLine } from '../../report/terminal/lines.js'
 import type { RunOptions } from '../shared/options.js'
 
@@ -33,7 +30,7 @@ export async function reportHistory(named: string | undefined, flags: RunOptions
 /** Reads and summarizes a single log, because all logs together may not fit in memory. */
 function readPast(run: string, folder: string): readonly PastRun[] {
   try {
-    const summary = summarizeRun(readEvents(join(run, EVENTS_FILE)))
+    const summary = readRun(run)
     const isShard = summary.started.config.shard !== undefined
     return isShard ? [] : [toPastRun(summary, join(relative(folder, run), 'index.html'))]
   } catch (error) {
