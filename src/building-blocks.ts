@@ -244,7 +244,6 @@ export { type Assertion, listPrimaryFailures } from './core/assertion.js'
 export { LOCATION } from './core/mismatch-location.js'
 export {
   findMaintenance,
-  hasSideEffects,
   isDestructiveMaintenance,
   listLakeCalls,
 } from './sql/side-effects.js'
@@ -296,6 +295,7 @@ export { type CopyFormat, type CopyFromStdin, knownCopyFromStdin } from './sql/c
 export type { Alteration } from './sql/ddl/alteration.js'
 export type { ConstraintDefinition } from './sql/ddl/definitions.js'
 export { type Ddl, listDdl, readDdl } from './sql/ddl/read-ddl.js'
+export { changesNothing } from './sql/effects.js'
 export {
   identifierName,
   normalizeIdentifier,

@@ -8,7 +8,7 @@ import { Connection } from '../../src/lab/pgwire/connection.js'
 import { newBackendKey, performHandshake, sendWelcome } from '../../src/lab/pgwire/handshake.js'
 import { PgSession } from '../../src/lab/pgwire/pg-session.js'
 import { bindVolatile } from '../../src/lab/statement/bind-volatile.js'
-import { hasSideEffects } from '../../src/sql/side-effects.js'
+import { changesNothing } from '../../src/sql/effects.js'
 import { isRead } from '../../src/sql/statement-kind.js'
 import { BuggySession } from './recorded-bugs.js'
 import type { Victim } from './sabotage.js'
@@ -114,7 +114,7 @@ class SabotagedSession extends DelegatingSession {
     const { node, inOrder } = this.options
     this.schema ??= /^SET search_path = '(goldeneye_\w+)'/.exec(sql)?.[1]
     const isLocal =
-      this.all.length === 1 || (isRead(sql) && !hasSideEffects(sql) && this.status() === 'I')
+      this.all.length === 1 || (isRead(sql) && changesNothing(sql) && this.status() === 'I')
     if (isLocal) return this.executeOn(node, sql, { sql, parameters })
     return inOrder(async () => {
       const bound =

@@ -6,7 +6,7 @@ import type {
   EngineResult,
   EngineSession,
 } from '../../src/lab/engine.js'
-import { hasSideEffects } from '../../src/sql/side-effects.js'
+import { changesNothing } from '../../src/sql/effects.js'
 import { statementKind } from '../../src/sql/statement-kind.js'
 import { applyTextEdits, type TextEdit } from '../../src/sql/text-edits.js'
 import type { Description } from '../../src/targets/duckdb/describe.js'
@@ -72,7 +72,7 @@ export function rewriting(
     const before = await tryDescribe(statement, sql)
     const after = before && (await tryDescribe(statement, edited).catch(fail))
     if (!before || !after || formatTypes(before) !== formatTypes(after)) return undefined
-    const isPure = statementKind(sql) === 'SELECT' && !hasSideEffects(sql)
+    const isPure = statementKind(sql) === 'SELECT' && changesNothing(sql)
     const right = isPure ? await session.execute(sql, parameters) : undefined
     const wrong = await session.execute(edited, parameters).catch(fail)
     if (!right || !hasSameRows(right, wrong)) acted()

@@ -1,12 +1,12 @@
 import {
   agree,
   type Check,
+  changesNothing,
   defineOracle,
   describeOutcome,
   type Evidence,
   type Gap,
   type History,
-  hasSideEffects,
   type Mismatch,
   MODELLED_READS,
   type Oracle,
@@ -117,7 +117,7 @@ export function extractCheckableQuery(
   const { session, statement: sent } = step
   const [only, ...others] = splitStatements(sent.sql)
   if (!only || others.length > 0 || statementKind(only.text) !== 'SELECT') return undefined
-  if (volatileCall(only.text) !== undefined || hasSideEffects(only.text)) return undefined
+  if (volatileCall(only.text) !== undefined || !changesNothing(only.text)) return undefined
   const { rows, columns = [] } = sent.compare ?? {}
   const isDetermined = rows !== 'none' && columns.length === 0
   return { session, query: { sql: only.text, parts: splitQuery(only.text), isDetermined } }

@@ -1,6 +1,7 @@
 import type { StepRecord } from '../core/history.js'
 import { isNotSent, type Reply, type Unknown } from '../core/outcome.js'
 import type { Plan, Step } from '../core/plan.js'
+import { changesNothing } from '../sql/effects.js'
 import { isRead, statementKind } from '../sql/statement-kind.js'
 
 /**
@@ -47,7 +48,7 @@ export function isLostRead(step: Step, reply: Reply): boolean {
     ? lost.reason === 'connection-lost' && lost.isSent !== false
     : reply.outcomes.at(-1)?.kind === 'violation'
   if (!isLost || step.kind !== 'statement') return false
-  return isRead(step.statement.sql) && !/nextval/i.test(step.statement.sql)
+  return isRead(step.statement.sql) && changesNothing(step.statement.sql)
 }
 
 /** Whether the connection was lost before a COMMIT was answered, which leaves its outcome unknown. */

@@ -34,7 +34,7 @@ export class Dependents<Mark> {
 
   /** The marks of the objects that a statement names. */
   find({ names }: Pick<Effects, 'names'>): readonly Mark[] {
-    return this.marks.size === 0 ? [] : [...names].flatMap((name) => this.findOne(name))
+    return [...names].map((name) => this.marks.get(name)).filter((mark) => mark !== undefined)
   }
 
   /** Marks the objects, or clears them if `mark` is undefined. */
@@ -42,10 +42,6 @@ export class Dependents<Mark> {
     for (const name of names)
       if (mark === undefined) this.marks.delete(name)
       else this.marks.set(name, mark)
-  }
-
-  private findOne(name: string): readonly Mark[] {
-    return this.marks.has(name) ? [this.marks.get(name) as Mark] : []
   }
 }
 

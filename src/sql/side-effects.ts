@@ -1,5 +1,4 @@
 import type { SqlText } from './sql-text.js'
-import { writesInCte } from './statement-kind.js'
 
 const DESTRUCTIVE = ['expire_snapshots', 'cleanup_old_files', 'delete_orphaned_files', 'checkpoint']
 const MAINTENANCE = [
@@ -17,19 +16,15 @@ const WRITING_FUNCTIONS = [
   ...['dbgen', 'dsdgen', 'postgres_execute', 'mysql_execute', 'dblink_exec'],
   'json_execute_serialized_sql',
 ]
-/** These patterns also match within strings, because `query('...')` runs a string as SQL. */
 const WRITING_CALL = new RegExp(
   String.raw`\b(?:ducklake_)?(?:${WRITING_FUNCTIONS.join('|')})\s*\(`,
   'i',
 )
 const WRITING_NAME = /\b(?:nextval|setval|store_rejects|rejects_table|rejects_scan)\b/i
 
-/**
- * Whether a query writes in a CTE, advances a sequence, stores rejected CSV rows, or maintains a database or a lake.
- * Repeating it on one side would change later results.
- */
-export function hasSideEffects(sql: string): boolean {
-  return WRITING_NAME.test(sql) || WRITING_CALL.test(sql) || writesInCte(sql)
+/** Whether a text mentions a function or option that advances a sequence, stores rejected CSV rows, or maintains a database. */
+export function mentionsWrite(text: string): boolean {
+  return WRITING_NAME.test(text) || WRITING_CALL.test(text)
 }
 
 /** The functions that a statement calls, without the prefix `ducklake_`. */

@@ -2,7 +2,7 @@ import { getBracketDepthChange } from './brackets.js'
 import { normalizeIdentifier } from './identifiers.js'
 import { isIdentifier, significantTokens, type Token, wordOf } from './lexer.js'
 import { toWrite, type Write } from './named-writes.js'
-import { hasSideEffects } from './side-effects.js'
+import { mentionsWrite } from './side-effects.js'
 import { readNameAt } from './statement-target.js'
 import { parseStringLiteral } from './string-value.js'
 
@@ -40,7 +40,7 @@ export function readNames(tokens: readonly Token[]): UsedNames {
     const name = normalizeIdentifier(token.text)
     used.names.add(name)
     if (tokens[at + 1]?.text === '(') readCall(name, tokens.slice(at + 2, at + 6), used)
-    else if (name.includes('rejects') && hasSideEffects(name)) used.hidden.add('write')
+    else if (name.includes('rejects') && mentionsWrite(name)) used.hidden.add('write')
   }
   return used
 }
@@ -58,7 +58,7 @@ function readCall(called: string, following: readonly Token[], used: UsedNames):
     else used.names.add(called === 'getvariable' ? `${literal}`.toLowerCase() : object.name)
     if (object && isWrite) used.advanced.push(toWrite(object, 'rows', 'SEQUENCE'))
   } else if (called === 'query')
-    used.hidden.add(literal === undefined || hasSideEffects(literal) ? 'write' : 'read')
+    used.hidden.add(literal === undefined || mentionsWrite(literal) ? 'write' : 'read')
   else if (CHANGES_SESSION.test(called)) used.hidden.add('session')
-  else if (hasSideEffects(`${called}(`)) used.hidden.add('write')
+  else if (mentionsWrite(`${called}(`)) used.hidden.add('write')
 }

@@ -4,7 +4,7 @@ import { mapStatements, type Plan, statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
 import { listStepEffects } from '../../sql/dependence.js'
-import { hasSideEffects } from '../../sql/side-effects.js'
+import { changesNothing } from '../../sql/effects.js'
 import { splitStatements } from '../../sql/split.js'
 import {
   controlsTransaction,
@@ -132,7 +132,7 @@ function isUnsupported({ subject }: Evidence, stepIndex: number): boolean {
 
 function mayWrite(plan: Plan, stepIndex: number): boolean {
   const sql = getSql(plan, stepIndex)
-  return !isControl(sql) && (!isRead(sql) || hasSideEffects(sql))
+  return !isControl(sql) && (!isRead(sql) || !changesNothing(sql))
 }
 
 function isControl(sql: string): boolean {

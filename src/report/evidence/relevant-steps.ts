@@ -1,3 +1,4 @@
+import { readEffects } from '../../sql/effects.js'
 import { listIdentifiers, normalizeIdentifier } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
 import {
@@ -102,8 +103,7 @@ function rankWrites(own: readonly TypedStep[], finding: TypedFinding): readonly 
 
 function changesTable(step: TypedStep, names: readonly string[]): boolean {
   const hasFailed = [...step.expected, ...step.actual].every(({ kind }) => kind === 'error')
-  const targets = splitStatements(step.text).map(({ text }) => readTarget(text)?.name ?? '')
-  return !hasFailed && targets.some((name) => names.includes(name))
+  return !hasFailed && readEffects(step.text).writes.some(({ name }) => names.includes(name))
 }
 
 /** Maps each step in a transaction to the steps that decide its fate: the first, the first failure, and the last. */

@@ -8,7 +8,7 @@ import { listGaps, mismatchesIn, type Oracle, verdictOf } from '../../core/verdi
 import { followSubject, judgeWithOracles, type Trial } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { unanswered } from '../../execute/both-sides/unanswered.js'
-import { hasSideEffects } from '../../sql/side-effects.js'
+import { changesNothing } from '../../sql/effects.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { excuseVanished } from '../../triage/excuse/excuses.js'
 import { truncateEvidenceAfterStep } from '../../triage/reduce/up-to-mismatch.js'
@@ -104,7 +104,7 @@ function markRejections({ evidence, verdicts }: Trial, excused: readonly number[
     if (!excused.includes(stepIndex) && !isConsequence) return record
     const sql = statementAt(plan, stepIndex)?.sql ?? ''
     // A query that only the subject can run has no effect, just like a rejected one.
-    const isHarmless = isSuccess(last) && isRead(sql) && !hasSideEffects(sql)
+    const isHarmless = isSuccess(last) && isRead(sql) && changesNothing(sql)
     return { ...record, rejection: 'abandoned', ...(isHarmless && { outcomes: [SKIPPED] }) }
   }
   return { ...evidence, subject: { ...subject, records: subject.records.map(mark) } }

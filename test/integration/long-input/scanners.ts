@@ -29,7 +29,7 @@ import { leavesSessionState } from '../../../src/sql/session-state.js'
 import { rewriteSetConfig } from '../../../src/sql/set-config.js'
 import { changesSearchPath } from '../../../src/sql/setting.js'
 import { readsSharedCatalog, restructuresStorage } from '../../../src/sql/shared-state.js'
-import { hasSideEffects, isDestructiveMaintenance } from '../../../src/sql/side-effects.js'
+import { isDestructiveMaintenance } from '../../../src/sql/side-effects.js'
 import { skeleton } from '../../../src/sql/skeleton.js'
 import { splitStatements } from '../../../src/sql/split.js'
 import {
@@ -81,7 +81,6 @@ export const SQL_SCANNERS: Readonly<Record<string, Scanner>> = {
   queryShape,
   statementKind,
   readEffects,
-  hasSideEffects,
   isDestructiveMaintenance,
   parseCopyToStdout,
   parseCopyFromStdin,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { classifyHandling } from '../../../src/lab/statement/classify.js'
-import { hasSideEffects } from '../../../src/sql/side-effects.js'
+import { changesNothing } from '../../../src/sql/effects.js'
 import { isRead } from '../../../src/sql/statement-kind.js'
 
 test.each([
@@ -11,6 +11,6 @@ test.each([
   ['WITH d AS (SELECT * FROM t FOR UPDATE) FROM d', false],
 ])('%s writes: %s', (sql, writes) => {
   expect(isRead(sql)).toBe(!writes)
-  expect(hasSideEffects(sql)).toBe(writes)
+  expect(changesNothing(sql)).toBe(!writes)
   expect(classifyHandling(sql).kind).toBe(writes ? 'logged' : 'read')
 })

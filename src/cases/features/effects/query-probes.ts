@@ -1,5 +1,5 @@
 import { readDdl } from '../../../sql/ddl/read-ddl.js'
-import { hasSideEffects } from '../../../sql/side-effects.js'
+import { readEffects } from '../../../sql/effects.js'
 import { SqlText } from '../../../sql/sql-text.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { readTarget } from '../../../sql/statement-target.js'
@@ -21,8 +21,9 @@ export function* listProbes(query: string, functions: FunctionNames): Generator<
 
 /** The query for the rows that a statement returns, inserts or changes. Undefined if there is none that can be repeated. */
 export function extractQuery(text: string): string | undefined {
-  if (hasSideEffects(text)) return undefined
   const kind = statementKind(text)
+  const { writes, writesAnything } = readEffects(text)
+  if (writesAnything || writes.length > (kind === 'SELECT' ? 0 : 1)) return undefined
   if (kind === 'SELECT') return text
   if (kind === 'CREATE TABLE') return readDdl(text)?.query
   const target = readTarget(text)

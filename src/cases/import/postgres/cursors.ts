@@ -1,8 +1,8 @@
 import type { ClosePortalStmt, DeclareCursorStmt, FetchStmt } from 'libpg-query'
 import { LIMITATION } from '../../../core/input.js'
 import { parseCursorStatement } from '../../../sql/cursor-statement.js'
+import { changesNothing } from '../../../sql/effects.js'
 import { stripLimit } from '../../../sql/query-shape.js'
-import { hasSideEffects } from '../../../sql/side-effects.js'
 import {
   type DialectTexts,
   joinTexts,
@@ -57,7 +57,7 @@ export class Cursors {
     const rows = readCursorRows(source, node)
     const isSkipped =
       source.tokens.some(({ kind }) => kind === 'parameter') ||
-      hasSideEffects(rows.query.sql) ||
+      !changesNothing(rows.query.sql) ||
       (options & BINARY) !== 0
     const lostBecause = isSkipped
       ? `uses a cursor that is binary, or has parameters or side effects ${LIMITATION}`

@@ -1,6 +1,6 @@
 import { type Plan, type Step, statementAt } from '../../../core/plan.js'
 import { LISTED } from '../../../generate/combinations/listed-plan.js'
-import { hasSideEffects } from '../../../sql/side-effects.js'
+import { changesNothing } from '../../../sql/effects.js'
 import { isRead } from '../../../sql/statement-kind.js'
 
 /** Keeps these steps of a case, and those that may set them up or show their effect. */
@@ -24,5 +24,5 @@ export function isPlainRead(step: Step): boolean {
   if (step.kind !== 'statement') return false
   const { sql, expect = 'ok' } = step.statement
   // An error can abort a transaction.
-  return expect === 'ok' && isRead(sql) && !hasSideEffects(sql)
+  return expect === 'ok' && isRead(sql) && changesNothing(sql)
 }

@@ -2,9 +2,9 @@ import type { AllowedPart, AllowedRows } from '../../../core/allowed-rows.js'
 import type { Outcome, Rows } from '../../../core/outcome.js'
 import type { UnstableFunctions } from '../../../core/profile.js'
 import type { Statement } from '../../../core/statement.js'
+import { changesNothing } from '../../../sql/effects.js'
 import { dropOriginal } from '../../../sql/original.js'
 import { type QueryShape, queryShape } from '../../../sql/query-shape.js'
-import { hasSideEffects } from '../../../sql/side-effects.js'
 import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { diffAgainstValueLists, findDisallowedRow } from '../../rows/allowed-rows.js'
@@ -30,7 +30,7 @@ function canRerun({ sql, compare, wire }: Statement): boolean {
 
 /** Whether the query has a LIMIT, a DISTINCT ON, or a call whose allowed values can be listed. */
 function mayHaveOtherResults(statement: Statement): boolean {
-  if (!canRerun(statement) || hasSideEffects(statement.sql)) return false
+  if (!canRerun(statement) || !changesNothing(statement.sql)) return false
   const { limit, distinct, tokens, arms } = queryShape(statement.sql)
   if (limit || typeof distinct !== 'string' || tokens.some(({ word }) => word === 'OVER'))
     return true

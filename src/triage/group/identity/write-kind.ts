@@ -2,7 +2,7 @@ import { listStepIdentifiers } from '../../../compare/affected-objects.js'
 import { volatileCall } from '../../../compare/determined/volatile.js'
 import type { DataEffect } from '../../../core/mismatch-code.js'
 import type { Plan, Step } from '../../../core/plan.js'
-import { listIdentifiers } from '../../../sql/identifiers.js'
+import { listStepEffects } from '../../../sql/dependence.js'
 import { splitStatements } from '../../../sql/split.js'
 import {
   controlsTransaction,
@@ -185,10 +185,8 @@ function findCall(step: Step | undefined): string | undefined {
 
 /** The table, view, macro or prepared statement that stores a step's expressions. */
 function findDefinedName(step: Step): string | undefined {
-  const sql = step.kind === 'statement' ? step.statement.sql : ''
-  const kind = statementKind(sql)
-  if (kind === 'PREPARE') return listIdentifiers(sql).find((name) => name !== 'prepare')
-  return /^(?:CREATE|ALTER) /.test(kind) ? readTarget(sql)?.name : undefined
+  const [first] = listStepEffects(step)
+  return /^(?:PREPARE|CREATE |ALTER )/.test(first?.kind ?? '') ? first?.writes[0]?.name : undefined
 }
 
 /** A CREATE TABLE that also fills its table is another kind of write. */
