@@ -57,7 +57,9 @@ test('an entry URL before a lagging follower gets a hint, and passes once its no
   const project = createProject(toUrl(hosts.slice(0, 1)))
   // To a session, a lag without end looks the same, and does not depend on timing.
   options.rewrite = (sql, node) => (node === 0 ? sql.replace('+ 10', '+ 0') : sql)
-  expect(await project.replay(SCRIPT, 1)).toMatch(/may be replication lag.*"cluster.nodes"/s)
+  expect(await project.replay(SCRIPT, 1, '--reduce-budget 5m')).toMatch(
+    /may be replication lag.*"cluster.nodes"/s,
+  )
   options.rewrite = (sql) => sql.replace('+ 10', '+ 11')
   expect(await project.replay(SCRIPT, 1)).not.toContain('cluster.nodes')
   project.configure({ cluster: { nodes: hosts.slice(1), ...GENEROUS } })
