@@ -1,5 +1,11 @@
 import { buildGap, type Gap } from '../core/gap.js'
-import type { Evidence, History, Unrepeated, UnrepeatedAnswer } from '../core/history.js'
+import {
+  type Evidence,
+  type History,
+  NO_CHOICES,
+  type Unrepeated,
+  type UnrepeatedAnswer,
+} from '../core/history.js'
 import type { Outcome, Rows } from '../core/outcome.js'
 import type { Plan } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
@@ -8,7 +14,7 @@ import { toRowsKey } from '../core/state.js'
 import type { ColumnRule } from '../core/statement.js'
 import { splitStatements } from '../sql/split.js'
 import { compareOutcomes } from './compare-outcomes.js'
-import { AS_BAG, determinedBy } from './determined/determine.js'
+import { AS_BAG, determineAfterAsking, determinedBy } from './determined/determine.js'
 import type { Determined } from './determined/determined.js'
 import { listComparableStates } from './state-mismatch.js'
 import { compareColumns, PAIRING, ROW_COUNT } from './table-columns.js'
@@ -45,7 +51,8 @@ export function comparisonAt(
   const own = place.answers > 1 ? (splitStatements(sql)[place.answer]?.text ?? sql) : sql
   if (movesSessions && READS_SEARCH_PATH.test(own))
     return { rows: 'columns', because: 'the profile says that the search path may change' }
-  const determined = determinedBy({ ...step.statement, sql: own }, outcome, unstable, allowed)
+  const determine = evidence.choices ? determineAfterAsking : determinedBy
+  const determined = determine({ ...step.statement, sql: own }, outcome, unstable, allowed)
   const left = unrepeated?.answers.find((one) => isAt(one, place))
   const relaxed = left ? relaxComparison(determined, left, outcome) : determined
   // The reference does not rerun concurrent clients, so nothing would show what chance decides.
@@ -143,7 +150,7 @@ export function findNondeterministicResults(
     return Array.from({ length: count }, (_, answer) => {
       const place = { stepIndex, answer, answers: count }
       if (status !== other?.status) return [{ ...place, columns: [], beyond: 'success' as const }]
-      const exact = comparisonAt({ plan, reference: first }, place, profile)
+      const exact = comparisonAt({ plan, reference: first, choices: NO_CHOICES }, place, profile)
       const comparison = { ...exact, varying: undefined }
       return findVariation(outcomes[answer], other?.outcomes[answer], {
         place,
@@ -163,7 +170,7 @@ export function findNondeterministicResults(
 function findWaived(runs: ReferenceRuns, profile: Profile): Unrepeated {
   const { plan, first, again, unrepeated } = runs
   const waivers = new Waivers(runs)
-  const evidence = { plan, reference: first, subject: again, unrepeated }
+  const evidence = { plan, reference: first, subject: again, unrepeated, choices: NO_CHOICES }
   const answers = first.records.flatMap(({ stepIndex, outcomes }) =>
     outcomes.flatMap((left, answer): UnrepeatedAnswer[] => {
       const right = again.records[stepIndex]?.outcomes[answer]

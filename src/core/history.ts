@@ -7,7 +7,7 @@ import type { LakeRead } from './lake-audit.js'
 import type { Damage, VersionChange } from './node-control.js'
 import type { Reply, Unknown } from './outcome.js'
 import { isDiskFull, isNotSent, isSuccess } from './outcome.js'
-import type { Plan } from './plan.js'
+import type { Plan, Step } from './plan.js'
 import type { Prediction } from './prediction.js'
 import type { ProtocolTestResult } from './protocol-test.js'
 import type { ServerReport } from './server-report.js'
@@ -143,6 +143,8 @@ export interface Evidence {
   readonly unrepeated?: Unrepeated
   /** The subject's permitted rejections (`Statement.mayReject`). The reference skipped those steps. */
   readonly rejected?: readonly StepRecord[]
+  /** Set once the reference has been asked whether the order of rows explains the differences. */
+  readonly choices?: Choices
   /** The first step at which the reference itself is wrong. `steps.length` means the final state. */
   readonly upstreamFrom?: number
   /** The tables that the reference's bug has damaged. Undefined if it may have affected any. */
@@ -152,6 +154,15 @@ export interface Evidence {
   /** Set for a window of a streamed file, whose tables are read between the windows. */
   readonly isWindow?: boolean
 }
+
+/** How the reference follows the subject in statements that may choose their rows. */
+export interface Choices {
+  /** The SQL that the reference runs for these steps. It only adds an order. */
+  readonly reordered: ReadonlyMap<Step, string>
+  readonly unverified: readonly Gap[]
+}
+
+export const NO_CHOICES: Choices = { reordered: new Map(), unverified: [] }
 
 /** The results that changed when the reference ran a plan a second time. */
 export interface Unrepeated {

@@ -10,6 +10,7 @@ import { findNondeterministicColumns, type Nondeterminism } from './nondetermini
 import { orderKeys } from './order-keys.js'
 import { findTieGroups } from './tie-groups.js'
 import { findVolatileInCondition, getUnstableFunctionNames } from './volatile.js'
+import { compareWithoutAsking } from './whole-nondeterminism.js'
 
 export const AS_BAG: Determined = { rows: 'bag', because: 'no total order is known' }
 
@@ -17,7 +18,15 @@ export const AS_BAG: Determined = { rows: 'bag', because: 'no total order is kno
  * Decides how strictly to compare a result: as the workload specifies, or else as strictly as the
  * SQL and the reference's result justify. Runs no queries.
  */
-export function determinedBy(
+export function determinedBy(...call: Parameters<typeof determineAfterAsking>): Determined {
+  const [{ sql, compare }, reference] = call
+  const strict = determineAfterAsking(...call)
+  const isOpen = !compare && reference?.kind === 'rows' && strict.rows !== 'columns'
+  return (isOpen && compareWithoutAsking(sql)) || strict
+}
+
+/** The same, for a case in which the reference is asked whether the order of rows explains a difference. */
+export function determineAfterAsking(
   { sql, compare }: Pick<Statement, 'sql' | 'compare'>,
   reference: Outcome | undefined,
   functions?: UnstableFunctions,

@@ -24,7 +24,6 @@ import {
   compareOnlyColumns,
   compareOnlyRowCount,
   findQueryNondeterminism,
-  hasUnorderedInnerLimit,
 } from './whole-nondeterminism.js'
 
 type Tokens = readonly PlacedToken[]
@@ -142,8 +141,6 @@ function findSelectItemHazard(
   const call = findUnstableCall(item, unstable)
   const isPerStatement = call?.kind === 'within-query'
   if (call) return { rule: 'any', because: `${call.text} is nondeterministic`, isPerStatement }
-  if (hasUnorderedInnerLimit(item))
-    return { rule: 'any', because: 'a nested LIMIT may return any rows' }
   if (item.some(({ word }) => word === 'ROWID')) {
     return { rule: 'any', because: 'rowid depends on physical storage' }
   }

@@ -1,4 +1,4 @@
-import type { QueryShape } from '../../sql/query-shape.js'
+import { type QueryShape, queryShape } from '../../sql/query-shape.js'
 import type { PlacedToken } from '../../sql/query-tokens.js'
 import { assignsValues } from '../../sql/statement-classes.js'
 import type { Determined } from './determined.js'
@@ -43,16 +43,26 @@ export function findQueryNondeterminism(
   }
   const sample = determineSampleComparison(shape.tokens)
   if (sample) return sample
-  const inner = hasUnorderedInnerLimit(shape.elsewhere)
-  if (inner) return compareOnlyColumns('a nested LIMIT may return any rows')
   if (shape.elsewhere.some(({ word }) => word === 'ROWID')) {
     return compareOnlyColumns('rowid depends on physical storage')
   }
   if (call) return compareOnlyRowCount(`${call.text} is nondeterministic`)
+  // The reference can be asked about the ties of a window, unless they are between groups.
+  const isGrouped = shape.tokens.some(({ word }) => word === 'GROUP')
   const unordered = findUnorderedCalls(shape.elsewhere, isProven).find(
-    ({ kind }) => kind !== 'float',
+    ({ kind }) => kind !== 'float' && (kind !== 'window' || isGrouped),
   )
   return unordered && compareOnlyRowCount(explainUnorderedCall(unordered))
+}
+
+/** How a result is compared if the reference cannot run with other orders of the rows, as in live traffic. */
+export function compareWithoutAsking(sql: string): Determined | undefined {
+  if (!/\b(?:LIMIT|OVER)\b/i.test(sql)) return undefined
+  const { tokens, elsewhere } = queryShape(sql)
+  if (hasUnorderedInnerLimit(tokens))
+    return compareOnlyColumns('a nested LIMIT may return any rows')
+  const window = findUnorderedCalls(elsewhere, () => false).find(({ kind }) => kind === 'window')
+  return window && compareOnlyRowCount(explainUnorderedCall(window))
 }
 
 /**

@@ -45,6 +45,7 @@ export function listUncovered(
   const hasReference = ofState.some(({ oracle }) => oracle.name === STATE_ORACLE)
   const reads = concurrent || isWindow ? [] : listRequiredReads(plan, subject.target)
   return [
+    ...(evidence.choices?.unverified ?? []),
     ...(ofSteps ? listUncoveredResults(evidence, ofSteps, profile) : []),
     ...ofState.flatMap((judged) => listUncoveredObjects(evidence, judged)),
     ...(ofState.length > 0

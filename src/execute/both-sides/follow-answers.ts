@@ -21,13 +21,13 @@ export async function followAnswers(
   profile: Profile,
   runReference: (plan: Plan) => Promise<History>,
 ): Promise<Evidence> {
-  const { reference, subject, rejected, concurrent, isWindow } = evidence
+  const { reference, subject, concurrent, isWindow } = evidence
   if (concurrent || isWindow || subject.faults || ![reference, subject].every(isComplete))
     return evidence
   const answered = buildAnsweredPlan(evidence, profile)
   if (!answered) return evidence
   const { plan, diverged } = answered
-  const execute = () => executeWithRejections({ plan, rejected }, runReference)
+  const execute = () => executeWithRejections({ ...evidence, plan }, runReference)
   const run = await execute()
   const undetermined =
     isComplete(run) && listUndeterminedObjects(evidence, { answered, run, profile })

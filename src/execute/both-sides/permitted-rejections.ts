@@ -2,8 +2,8 @@ import { isDeliberateRejection } from '../../compare/error-class.js'
 import { listLakeFaultFailures } from '../../compare/lake-fault-failures.js'
 import { listLateConflicts } from '../../compare/late-conflicts.js'
 import type { Evidence, History, StepRecord } from '../../core/history.js'
-import { mapStatements, type Plan, statementAt } from '../../core/plan.js'
-import { statement } from '../../core/statement.js'
+import { mapStatements, type Plan, type Step, statementAt } from '../../core/plan.js'
+import { type Statement, statement } from '../../core/statement.js'
 import { isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
 
 /** Lists the steps that the subject rejected, and was allowed to (`Statement.mayReject`, `Reply.rejection`, or a fault behind a DuckLake client). */
@@ -44,11 +44,17 @@ export function isAllowedRejection(
 /**
  * Executes a plan on a reference as if it had rejected the same steps. They have no effect there,
  * apart from aborting the transaction, so any effect that they had on the subject is a mismatch.
+ * The reference also chooses the same rows as the subject.
  */
 export async function executeWithRejections(
-  { plan, rejected }: Pick<Evidence, 'plan' | 'rejected'>,
+  { plan: given, rejected, choices }: Pick<Evidence, 'plan' | 'rejected' | 'choices'>,
   execute: (plan: Plan) => Promise<History>,
 ): Promise<History> {
+  const reorder = (one: Statement, at: number) => {
+    const sql = choices?.reordered.get(given.steps[at] as Step)
+    return sql !== undefined && { ...one, sql }
+  }
+  const plan = choices?.reordered.size ? mapStatements(given, reorder) : given
   if (!rejected) return execute(plan)
   const byStep = new Map(rejected.map((record) => [record.stepIndex, record]))
   const history = await execute(

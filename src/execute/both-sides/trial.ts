@@ -1,5 +1,5 @@
 import { listUncovered } from '../../compare/required/uncovered.js'
-import { findNondeterministicResults } from '../../compare/unrepeated.js'
+import { findNondeterministicResults, mergeNondeterministic } from '../../compare/unrepeated.js'
 import { findFaultClient, hasFaultSteps } from '../../core/fault-step.js'
 import { buildGap } from '../../core/gap.js'
 import type { Evidence, History } from '../../core/history.js'
@@ -17,6 +17,7 @@ import { pinToNode } from '../turn.js'
 import { buildConcurrentEvidence } from './concurrent-evidence.js'
 import { findDisruption, maskAfterDisruption } from './disruptions.js'
 import { followAnswers } from './follow-answers.js'
+import { followChoices } from './follow-choices.js'
 import { followFaults } from './follow-faults.js'
 import { type ResolvedEvidence, resolveLostCommits } from './indeterminate-commits.js'
 import { listPlacedMismatches } from './ledger.js'
@@ -249,17 +250,13 @@ export async function markNondeterministicResults(
   const again = await executeWithRejections(evidence, (accepted) =>
     executeOnTarget(accepted, reference, { settings, oracles, profile }),
   )
-  const unrepeated = findNondeterministicResults(
-    plan,
-    { first: evidence.reference, again },
-    profile,
-  )
-  return { ...evidence, unrepeated }
+  const found = findNondeterministicResults(plan, { first: evidence.reference, again }, profile)
+  return { ...evidence, unrepeated: mergeNondeterministic([evidence.unrepeated ?? found, found]) }
 }
 
 /**
  * Makes the reference follow the subject wherever more than one outcome is correct: in the sessions
- * that faults took away, in permitted rejections, and (unless `keepsLostCommits` is set) in commits whose response was lost.
+ * that faults took away, in permitted rejections, in the choice of rows, and (unless `keepsLostCommits` is set) in commits whose response was lost.
  * After a wrong outcome, it also finds the state that the subject's answers promise.
  */
 export async function followSubject(
@@ -267,17 +264,18 @@ export async function followSubject(
   { reference, profile }: Sides,
   { settings, oracles }: { readonly settings: TrialSettings; readonly oracles: readonly Oracle[] },
 ): Promise<ResolvedEvidence> {
-  const runReference = (plan: Plan) =>
-    executeOnTarget(plan, reference, { settings, oracles, profile })
+  const runReference = (plan: Plan, some = oracles) =>
+    executeOnTarget(plan, reference, { settings, oracles: some, profile })
   const asRun = await followFaults(executed, profile, runReference)
   const found = listPermittedRejections(asRun)
   const rejected = found.length > 0 ? found : undefined
-  const execute = (plan: Plan) => executeWithRejections({ plan, rejected }, runReference)
+  const execute = (plan: Plan) => executeWithRejections({ ...asRun, plan, rejected }, runReference)
   const evidence = rejected ? { ...asRun, rejected, reference: await execute(asRun.plan) } : asRun
   const resolved = settings.keepsLostCommits
     ? { evidence, commits: [] }
     : await resolveLostCommits(evidence, profile, execute)
-  return { ...resolved, evidence: await followAnswers(resolved.evidence, profile, runReference) }
+  const chosen = await followChoices(resolved.evidence, { profile, oracles, run: runReference })
+  return { ...resolved, evidence: await followAnswers(chosen, profile, runReference) }
 }
 
 /** Judges evidence with every oracle that applies to it. */

@@ -1,6 +1,8 @@
 import { mapStatements, type Plan, statementsOf } from '../../core/plan.js'
 import { SqlText } from '../../sql/sql-text.js'
 import { readTarget } from '../../sql/statement-target.js'
+import { applyTextEdits } from '../../sql/text-edits.js'
+import { findInsertRowRanges } from '../../sql/values-rows.js'
 
 /** How many rows move from the start to the end. Together, these put each of five rows first. */
 const ORDERS = ['reversed', 1, 2, 3] as const
@@ -45,36 +47,14 @@ function findUpsertsOnSeveralKeys(plan: Plan): ReadonlySet<string> {
   return upserts
 }
 
+/** The rows of a query are reordered by `followChoices`. */
 function reorder(sql: string, order: Order): string {
-  const text = new SqlText(sql)
-  const top = text.listTopLevel(readTarget(sql)?.end)
-  const start = top.find((at) => /^(?:VALUES|SELECT|FROM|WITH)$/.test(text.word(at)))
-  if (start === undefined || text.word(start - 1) === 'DEFAULT') return sql
-  const end =
-    top.find((at) => ['ON CONFLICT', 'RETURNING', ';'].some((one) => text.isAt(at, one))) ??
-    text.tokens.length
-  const source =
-    text.word(start) === 'VALUES'
-      ? reorderValues(text.split(start + 1, end), order)
-      : reorderQuery(text.slice(start, end), order)
-  const from = text.tokens[start]?.start ?? 0
-  return (
-    sql.slice(0, from) +
-    (source ?? text.slice(start, end)) +
-    sql.slice(from + text.slice(start, end).length)
-  )
-}
-
-function reorderValues(items: readonly SqlText[], order: Order): string | undefined {
-  const rows = items.map(({ text }) => text)
-  if (rows.length <= (order === 'reversed' ? 1 : order)) return undefined
+  const ranges = findInsertRowRanges(sql)
+  const rows = ranges.map(({ start, end }) => sql.slice(start, end))
   const moved =
     order === 'reversed' ? rows.toReversed() : [...rows.slice(order), ...rows.slice(0, order)]
-  return `VALUES ${moved.join(', ')}`
-}
-
-function reorderQuery(query: string, order: Order): string {
-  const position = 'row_number() OVER ()'
-  const keys = order === 'reversed' ? `${position} DESC` : `${position} <= ${order}, ${position}`
-  return `SELECT * FROM (${query}) AS source ORDER BY ${keys}`
+  return applyTextEdits(
+    sql,
+    ranges.map((range, at) => ({ ...range, text: moved[at] ?? '' })),
+  )
 }

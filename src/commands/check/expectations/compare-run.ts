@@ -11,7 +11,7 @@ import {
   dropNondeterministic,
   toCheckedRun,
 } from './run-checks.js'
-import { markUnrecorded } from './unrecorded.js'
+import { markFirstComparisons, markUnrecorded } from './unrecorded.js'
 
 export interface CaseVerdict {
   readonly run: CheckedRun
@@ -106,7 +106,10 @@ export async function compareRun(
   const changes = verified.filter((change) => !isNondeterministic(change, run))
   return {
     run,
-    changes: markUnrecorded(changes, recording),
+    changes: markUnrecorded(
+      markFirstComparisons(changes, recording, run.trial.evidence.plan),
+      recording,
+    ),
     unverified: all.length - verified.length,
     nondeterministic: verified.length - changes.length,
   }

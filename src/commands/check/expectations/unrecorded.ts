@@ -1,3 +1,5 @@
+import { compareWithoutAsking } from '../../../compare/determined/whole-nondeterminism.js'
+import { type Plan, statementAt } from '../../../core/plan.js'
 import { formatCheckId } from './check-result.js'
 import type { Change } from './compare.js'
 import type { Recording } from './expectation.js'
@@ -14,6 +16,21 @@ export function markUnrecorded(
   return changes.map((one) =>
     one.lacksRecord ? { ...one, kind: 'unrecorded', isBehindFix: undefined } : one,
   )
+}
+
+/** A recording may lack the rows of a query with a nested LIMIT or window, which it was not able to compare. */
+export function markFirstComparisons(
+  changes: readonly Change[],
+  { expectations }: Recording,
+  plan: Plan,
+): readonly Change[] {
+  const isFirst = ({ lacksRecord, section, name, result }: Change) =>
+    lacksRecord &&
+    /^(?:row|value:|order|other:(?:allowed-rows|extra-rows|wrong-order))/.test(name) &&
+    expectations.has(formatCheckId({ section, name: 'columns' })) &&
+    compareWithoutAsking(statementAt(plan, result?.stepIndex)?.sql ?? '') &&
+    (!name.startsWith('other:') || !expectations.has(formatCheckId({ section, name: 'value:1' })))
+  return changes.map((one) => (isFirst(one) ? { ...one, kind: 'changed' } : one))
 }
 
 export function isUnrecorded({ kind }: Pick<Change, 'kind'>): boolean {

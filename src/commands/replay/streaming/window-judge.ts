@@ -7,6 +7,7 @@ import { isDataMismatch, isFatalMismatch } from '../../../core/severity.js'
 import { shortHash } from '../../../core/short-hash.js'
 import type { Mismatch, Oracle, Verdict } from '../../../core/verdict.js'
 import { mismatchesIn, STATE_ORACLE, verdictOf } from '../../../core/verdict.js'
+import { followChoices } from '../../../execute/both-sides/follow-choices.js'
 import { executeOnTarget } from '../../../execute/both-sides/one-side.js'
 import { isExcusable } from '../../../execute/both-sides/shared-mismatches.js'
 import { judgeWithOracles, type Trial } from '../../../execute/both-sides/trial.js'
@@ -78,13 +79,15 @@ export class WindowJudge {
       stepIndex === undefined || !this.answers.has(getShape(plan, stepIndex))
     if (!wrong.some(isNew) || this.reruns++ >= REFERENCE_RERUNS_MAX || isAbsent(reference.facts))
       return trial
-    const run = () =>
-      executeOnTarget(plan, reference, { settings, oracles, profile, readsOnlyAtEnd: true })
-    const found = findNondeterministicResults(
-      plan,
-      { first: await run(), again: await run() },
-      profile,
-    )
+    const run = (one: Plan, some = oracles) =>
+      executeOnTarget(one, reference, { settings, oracles: some, profile, readsOnlyAtEnd: true })
+    const first = await run(plan)
+    // The live reference cannot follow the subject's choice of rows, so what that changes is left out.
+    const rerun = { plan, reference: first, subject: trial.evidence.subject }
+    const followed = await followChoices(rerun, { profile, oracles, run })
+    const again = followed.reference === first ? await run(plan) : followed.reference
+    const varied = findNondeterministicResults(plan, { first, again }, profile)
+    const found = mergeNondeterministic([followed.unrepeated ?? varied, varied])
     this.objects = mergeNondeterministic([this.objects, { ...found, answers: [] }])
     const varying = Map.groupBy(found.answers, ({ stepIndex }) => stepIndex)
     for (const { stepIndex } of wrong) {

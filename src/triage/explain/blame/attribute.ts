@@ -165,7 +165,8 @@ async function executeAttributionRun(
     const profile = on === sides.subject ? undefined : sides.profile
     const isAlone = isAbsent(sides.reference.facts)
     const rejected = profile && plan === trial.evidence.plan ? trial.evidence.rejected : undefined
-    return executeWithRejections({ plan, rejected }, (accepted) =>
+    const choices = profile && trial.evidence.choices
+    return executeWithRejections({ plan, rejected, choices }, (accepted) =>
       executeOnTarget(accepted, on, { settings, oracles: [oracle], profile, isAlone }),
     )
   }

@@ -1,0 +1,213 @@
+import {
+  type DataDifference,
+  listDataDifferences,
+  SUCCESS,
+} from '../../compare/choices/differences.js'
+import { listOrderSites } from '../../compare/choices/order-sites.js'
+import { listSubjectKeys } from '../../compare/choices/sort-keys.js'
+import { compareWithoutAsking } from '../../compare/determined/whole-nondeterminism.js'
+import { Excuse } from '../../compare/excuse.js'
+import { PAIRING, ROW_COUNT } from '../../compare/table-columns.js'
+import { findNondeterministicResults, mergeNondeterministic } from '../../compare/unrepeated.js'
+import { buildGap, type Gap } from '../../core/gap.js'
+import {
+  type Evidence,
+  type History,
+  isUnfinished,
+  NO_CHOICES,
+  type Unrepeated,
+} from '../../core/history.js'
+import { isSuccess } from '../../core/outcome.js'
+import { mapStatements, type Plan, type Step, statementAt, statementsOf } from '../../core/plan.js'
+import type { Profile } from '../../core/profile.js'
+import { statement } from '../../core/statement.js'
+import { type Oracle, STATE_ORACLE } from '../../core/verdict.js'
+import { isRead, statementKind } from '../../sql/statement-kind.js'
+import { applyTextEdits } from '../../sql/text-edits.js'
+import { type Attempt, type Experiments, OrderSearch, type Site } from './order-search.js'
+import { executeWithRejections } from './permitted-rejections.js'
+import { isStandalone } from './reference-crash.js'
+
+interface Reference {
+  readonly profile: Profile
+  readonly oracles: readonly Oracle[]
+  readonly run: (plan: Plan, oracles?: readonly Oracle[]) => Promise<History>
+}
+
+/** The runs of one search may have this many steps together, within the next two limits. */
+const STEPS_MAX = 8000
+const RUNS_MIN = 30
+const RUNS_MAX = 300
+/** This many rows of results count as one more step. */
+const ROWS_PER_STEP = 100
+
+/**
+ * SQL may leave open which rows a statement takes, and in which order. If the sides differ after such
+ * a statement, the reference runs with other orders and follows the one that gives the subject's data.
+ * A difference remains a mismatch unless an order removes it or changes every part of it.
+ */
+export async function followChoices(given: Evidence, reference: Reference): Promise<Evidence> {
+  if (given.concurrent || !isStandalone(given.reference) || !isComplete(given.reference))
+    return given
+  const { plan } = given
+  const { profile } = reference
+  const evidence = { ...given, choices: given.choices ?? NO_CHOICES }
+  const oracles = reference.oracles.filter((one) => one.judgeEachStep || one.name === STATE_ORACLE)
+  if (!oracles.some((one) => one.judge(evidence, profile).kind === 'mismatch')) return evidence
+  const findSites = createSiteFinder(evidence, profile)
+  if (!listDataDifferences(evidence, profile).some((one) => findSites(one).length > 0))
+    return evidence
+
+  const runLightly = (one: Plan) => reference.run(one, oracles)
+  const again = await executeWithRejections(evidence, runLightly)
+  const noise = findNondeterministicResults(plan, { first: evidence.reference, again }, profile)
+  const steady = { ...evidence, unrepeated: noise }
+  const { best, open } = await searchOrders(plan, {
+    start: { keys: new Map(), differences: listDataDifferences(steady, profile) },
+    findSites,
+    experiments: createExperiments(steady, profile, runLightly),
+  })
+  // A workload declares what may vary in its tables.
+  const write = plan.features.length === 0 && open.find((one) => one.writes[0])?.writes[0]
+  const unverified = write ? [describeUnverified(write)] : []
+  const followed = {
+    ...evidence,
+    choices: { reordered: printOrders(evidence, best.keys), unverified },
+  }
+  const parts = open.map(({ part }) => part)
+  return {
+    ...followed,
+    ...(best.keys.size > 0 && { reference: await executeWithRejections(followed, reference.run) }),
+    ...(open.length > 0 && { unrepeated: mergeNondeterministic([noise, ...parts]) }),
+  }
+}
+
+interface Search {
+  readonly start: Attempt
+  readonly findSites: (difference: DataDifference) => readonly Site[]
+  readonly experiments: Experiments
+}
+
+/** Takes the differences in the order of the plan. Returns the closest run, and what it leaves open. */
+async function searchOrders(plan: Plan, { start, findSites, experiments }: Search) {
+  let best = start
+  const open = new Map<string, { readonly part: Unrepeated; readonly writes: readonly Site[] }>()
+  const listOpen = () => best.differences.flatMap(({ id }) => open.get(id) ?? [])
+  const done = new Set<string>()
+  const findNext = () => best.differences.find(({ id }) => !done.has(id))
+  for (let target = findNext(); target; target = findNext()) {
+    done.add(target.id)
+    const sites = findSites(target)
+    if (sites.length === 0) continue
+    const search = new OrderSearch(best, target, experiments, open)
+    const query = target.answer === undefined ? undefined : statementAt(plan, target.at)?.sql
+    const conclusion = await search.conclude(sites, listSubjectKeys(target, query))
+    best = search.best
+    if (!best.differences.some(({ id }) => id === target?.id)) continue
+    const isOpen =
+      conclusion === 'open' ||
+      // The reference does not follow the order in a view, because its definition would change.
+      conclusion === 'valid' ||
+      (conclusion === 'unasked' && sites.some((one) => compareWithoutAsking(getSql(plan, one)))) ||
+      // No experiment shows which row of a table draws which number.
+      (target.parts.has(PAIRING) && target.parts.size === 2 && sites.some((one) => !one.sortBy)) ||
+      // The subject's rows are unknown since an earlier write.
+      listOpen().some(({ writes }) => writes.some((one) => sites.includes(one)))
+    const writes = sites.filter((one) => !one.isStored && !isRead(getSql(plan, one)))
+    if (isOpen) open.set(target.id, { part: describeOpenPart(target, search.seen), writes })
+  }
+  return { best, open: listOpen() }
+}
+
+function isComplete({ records }: History): boolean {
+  return !records.some(isUnfinished)
+}
+
+function getSql(plan: Plan, { stepIndex }: Site): string {
+  return statementAt(plan, stepIndex)?.sql ?? ''
+}
+
+/** Returns a function that lists the sites whose order can reach a difference. */
+function createSiteFinder(evidence: Evidence, profile: Profile) {
+  const { plan, reference } = evidence
+  const hasSequences = statementsOf(plan).some(({ sql }) => /nextval/i.test(sql))
+  const steps = reference.records.flatMap(({ stepIndex, outcomes }) => {
+    const { sql = '', compare } = statementAt(plan, stepIndex) ?? {}
+    if (compare || !outcomes.some(isSuccess)) return []
+    const isStored = /^(?:PREPARE|CREATE (?:VIEW|MACRO|FUNCTION))$/.test(statementKind(sql))
+    const sites = listOrderSites(sql, hasSequences).map((one) => ({ ...one, stepIndex, isStored }))
+    if (sites.length === 0) return []
+    const reach = isRead(sql) ? undefined : new Excuse(evidence, profile, { steps: [stepIndex] })
+    return { stepIndex, sites, reach }
+  })
+  return ({ id, at, answer }: DataDifference): readonly Site[] =>
+    steps.flatMap(({ stepIndex, sites, reach }) => {
+      if (answer === undefined) return stepIndex < at && reach?.coversObject(id) ? sites : []
+      return stepIndex === at || reach?.coversStep(at) ? sites : []
+    })
+}
+
+function printOrders(
+  { plan, choices }: Evidence,
+  keys: Attempt['keys'],
+): ReadonlyMap<Step, string> {
+  const reordered = new Map(choices?.reordered)
+  for (const [at, own] of Map.groupBy(keys, ([site]) => site.stepIndex)) {
+    const edits = own.flatMap(([site, key]) => site.sortBy?.(key) ?? [])
+    reordered.set(plan.steps[at] as Step, applyTextEdits(statementAt(plan, at)?.sql ?? '', edits))
+  }
+  return reordered
+}
+
+function createExperiments(
+  evidence: Evidence,
+  profile: Profile,
+  runReference: (plan: Plan) => Promise<History>,
+): Experiments {
+  const size = evidence.reference.records
+    .flatMap(({ outcomes }) => outcomes)
+    .reduce((sum, one) => sum + 1 + (one.kind === 'rows' ? one.rows.length / ROWS_PER_STEP : 0), 0)
+  let runsLeft = Math.min(RUNS_MAX, Math.max(RUNS_MIN, STEPS_MAX / size))
+  const execute = (keys: Attempt['keys'], run = runReference) => {
+    const choices = { reordered: printOrders(evidence, keys), unverified: [] }
+    return executeWithRejections({ ...evidence, choices }, run)
+  }
+  const countSuccesses = ({ records }: History, { stepIndex }: Site) =>
+    records[stepIndex]?.outcomes.filter(isSuccess).length
+  const attempt: Experiments['run'] = async (keys) => {
+    if (--runsLeft < 0) return undefined
+    const reference = await execute(keys)
+    const works = (site: Site): boolean =>
+      countSuccesses(reference, site) === countSuccesses(evidence.reference, site)
+    if (!isComplete(reference) || !keys.keys().every(works)) return undefined
+    return { keys, differences: listDataDifferences({ ...evidence, reference }, profile) }
+  }
+  // Several differences often have the same sites.
+  const attempts = new Map<string, Promise<Attempt | undefined>>()
+  const identify = (keys: Attempt['keys']) => [...printOrders(evidence, keys).values()].join(';')
+  return {
+    isUsedUp: () => runsLeft < 0,
+    run: (keys) => attempts.getOrInsertComputed(identify(keys), () => attempt(keys)),
+    count: async ({ stepIndex, limit }, keys) => {
+      const count = statement(limit?.countSql ?? '')
+      const { records } = await execute(keys, (plan) =>
+        runReference(mapStatements(plan, (_, at) => at === stepIndex && count)),
+      )
+      const [result] = records[stepIndex]?.outcomes ?? []
+      return result?.kind === 'rows' ? Number(result.rows[0]?.[0]) : undefined
+    },
+  }
+}
+
+function describeOpenPart(target: DataDifference, seen: readonly DataDifference[]): Unrepeated {
+  const { id, at: stepIndex, answer } = target
+  if (answer === undefined) return { answers: [], objects: [id] }
+  const differs = (part: string): boolean => seen.some(({ parts }) => parts.has(part))
+  const beyond = differs(SUCCESS) ? 'success' : differs(ROW_COUNT) ? 'number' : 'contents'
+  return { answers: [{ stepIndex, answer, columns: [], beyond }], objects: [] }
+}
+
+function describeUnverified({ stepIndex }: Site): Gap {
+  const because = `step ${stepIndex + 1} may choose its rows, and the server's choice could not be verified. Give it a total ORDER BY`
+  return buildGap('unchecked', 'statement', 'the rows that a write has chosen', because)
+}
