@@ -8,6 +8,7 @@ import { findFirstMismatch, type Trial, tryPlan } from '../../execute/both-sides
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { computeRequiredAttempts } from './confirm.js'
 import type { ConfirmedReduction, Investigation } from './investigation.js'
+import { rerun } from './reruns.js'
 
 const LATER = 'goldeneye_later'
 
@@ -27,11 +28,10 @@ export async function isOnlyLag(
     const trial = await run(appendWrite(plan), true)
     if (!trial || isOvertaken(trial)) return false
   }
-  for (let left = computeRequiredAttempts(runs); left > 0; left -= 1) {
-    const trial = await run(plan, false)
-    if (!trial || findFirstMismatch(trial)) return false
-  }
-  return true
+  const runsMax = computeRequiredAttempts(runs)
+  const isDecided = (done: readonly Trial[]): boolean => done.some(findFirstMismatch)
+  const all = await rerun(() => run(plan, false), { runsMax, isDecided })
+  return all.length === runsMax && !isDecided(all)
 }
 
 /** Ends a plan with a plain write in a new session. */

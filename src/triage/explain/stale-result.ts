@@ -1,9 +1,9 @@
 import { severityRank } from '../../core/severity.js'
-import { listPlacedMismatches } from '../../execute/both-sides/ledger.js'
 import { recurs } from '../../execute/both-sides/recurrence.js'
 import { investigateMismatch } from '../confirm/investigate.js'
 import { isolateDifference } from '../confirm/isolate.js'
 import { tryOnBaseline } from '../excuse/baseline.js'
+import { listCaseDifferences } from '../group/differences.js'
 import type { WaitingDifference } from '../group/queue.js'
 import { isHypothesisConfirmed } from './blame/diagnosis.js'
 import { replaceWithNoOps } from './blame/hypotheses.js'
@@ -78,7 +78,8 @@ const MISSED_WRITES_MAX = 8
 async function isStale(task: TriageTask): Promise<boolean> {
   const { found, context, investigation } = task
   const again = await runPlan(task, found.trial.evidence.plan)
-  if (listPlacedMismatches(again).some((one) => recurs(one, found))) return true
+  const { all } = listCaseDifferences(again, context.sides.profile)
+  if (all.some((one) => recurs({ ...one, trial: again }, found))) return true
   const { plan } = found.trial.evidence
   const writes = listEarlierWrites(plan, found.mismatch.stepIndex).slice(-MISSED_WRITES_MAX)
   const simulation = { ...investigation, sides: context.sides }
