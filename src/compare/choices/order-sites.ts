@@ -21,12 +21,19 @@ export interface OrderSite {
 /**
  * Lists the sites of one text. Only an experiment shows whether their order matters. The final LIMIT
  * of a query and the calls in its select list are no sites, because their valid results can be listed.
+ * `drawsNumbers` means that a column of the written table takes its default from a sequence.
  */
-export function listOrderSites(sql: string, hasSequences: boolean): readonly OrderSite[] {
+export function listOrderSites(sql: string, drawsNumbers: boolean): readonly OrderSite[] {
   if (!/\b(?:select|from|nextval)\b/i.test(sql)) return []
-  const usesOrder = (hasSequences && /\binsert\b/i.test(sql)) || HAS_CONFLICTS.test(sql)
-  const levels = splitLevels(placedTokens(sql))
-  const queries = levels.flatMap((level) => readQuery(sql, level, usesOrder) ?? [])
+  const usesOrder = (drawsNumbers && /\binsert\b/i.test(sql)) || HAS_CONFLICTS.test(sql)
+  const tokens = placedTokens(sql)
+  const levels = splitLevels(tokens)
+  // The source of an INSERT may be in parentheses.
+  const isBare = tokens.some(
+    ({ word, depth }) => depth === 0 && /^(?:SELECT|FROM|VALUES)$/.test(word),
+  )
+  const isSource = (level: Tokens): boolean => usesOrder && level[0]?.depth === (isBare ? 0 : 1)
+  const queries = levels.flatMap((level) => readQuery(sql, level, isSource(level)) ?? [])
   const scans = dependsOnScans(sql) ? levels.flatMap((level) => listScans(sql, level)) : []
   const numbersRows = /\bnextval\b/i.test(sql) && /^\s*UPDATE\b|\bADD\b/i.test(sql)
   return [...queries, ...scans, ...(numbersRows ? [{}] : [])]
@@ -54,7 +61,7 @@ function findWord(level: Tokens, words: RegExp, from = 0): number {
 }
 
 /** A subquery with a LIMIT, or the query whose rows a statement stores. */
-function readQuery(sql: string, level: Tokens, usesOrder: boolean): OrderSite | undefined {
+function readQuery(sql: string, level: Tokens, isSource: boolean): OrderSite | undefined {
   const verb = findWord(level, /^(?:INSERT|CREATE|PREPARE)$/)
   const isNested = level[0]?.depth !== 0 && /^(?:SELECT|FROM|WITH|\()$/.test(level[0]?.word ?? '')
   const start = verb >= 0 ? findWord(level, /^(?:SELECT|FROM|WITH)$/, verb) : isNested ? 0 : -1
@@ -69,7 +76,7 @@ function readQuery(sql: string, level: Tokens, usesOrder: boolean): OrderSite | 
   const order = findWord(query, /^ORDER$/)
   const isSet = findWord(query, /^(?:UNION|EXCEPT|INTERSECT)$/) >= 0
   const isTotal = order >= 0 && query[order + 2]?.word === 'ALL'
-  if (isTotal || (limit < 0 && !(usesOrder && verb >= 0))) return undefined
+  if (isTotal || (limit < 0 && !isSource)) return undefined
   const from = query[0]?.start ?? 0
   const to = getTokenEnd(query.at(limit < 0 ? -1 : limit - 1))
   const bodyEnd = order < 0 ? to : getTokenEnd(query[order - 1])

@@ -18,10 +18,11 @@ import {
   type Unrepeated,
 } from '../../core/history.js'
 import { isSuccess } from '../../core/outcome.js'
-import { mapStatements, type Plan, type Step, statementAt, statementsOf } from '../../core/plan.js'
+import { mapStatements, type Plan, type Step, statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
 import { type Oracle, STATE_ORACLE } from '../../core/verdict.js'
+import { readEffects } from '../../sql/effects.js'
 import { isRead, statementKind } from '../../sql/statement-kind.js'
 import { applyTextEdits } from '../../sql/text-edits.js'
 import { type Attempt, type Experiments, OrderSearch, type Site } from './order-search.js'
@@ -68,7 +69,7 @@ export async function followChoices(given: Evidence, reference: Reference): Prom
     experiments: createExperiments(steady, profile, runLightly),
   })
   // A workload declares what may vary in its tables.
-  const write = plan.features.length === 0 && open.find((one) => one.writes[0])?.writes[0]
+  const write = plan.features.length === 0 && open.find((one) => one.writes[0])?.writes.at(-1)
   const unverified = write ? [describeUnverified(write)] : []
   const followed = {
     ...evidence,
@@ -130,12 +131,16 @@ function getSql(plan: Plan, { stepIndex }: Site): string {
 /** Returns a function that lists the sites whose order can reach a difference. */
 function createSiteFinder(evidence: Evidence, profile: Profile) {
   const { plan, reference } = evidence
-  const hasSequences = statementsOf(plan).some(({ sql }) => /nextval/i.test(sql))
+  const listWritten = (sql: string) => readEffects(sql).writes.map(({ name }) => name)
+  const numbered = new Set<string>()
   const steps = reference.records.flatMap(({ stepIndex, outcomes }) => {
     const { sql = '', compare } = statementAt(plan, stepIndex) ?? {}
+    const drawsNumbers = /nextval/i.test(sql) || listWritten(sql).some((one) => numbered.has(one))
+    // A renamed table keeps its defaults.
+    for (const name of drawsNumbers ? listWritten(sql) : []) numbered.add(name)
     if (compare || !outcomes.some(isSuccess)) return []
     const isStored = /^(?:PREPARE|CREATE (?:VIEW|MACRO|FUNCTION))$/.test(statementKind(sql))
-    const sites = listOrderSites(sql, hasSequences).map((one) => ({ ...one, stepIndex, isStored }))
+    const sites = listOrderSites(sql, drawsNumbers).map((one) => ({ ...one, stepIndex, isStored }))
     if (sites.length === 0) return []
     const reach = isRead(sql) ? undefined : new Excuse(evidence, profile, { steps: [stepIndex] })
     return { stepIndex, sites, reach }

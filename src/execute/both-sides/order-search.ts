@@ -63,16 +63,25 @@ export class OrderSearch {
     let agreeing: SortKey | undefined
     for (const group of groups) {
       for (const key of BLIND_KEYS) await this.sort(group, key)
-      for (const key of this.hasEffect ? keys : keys.slice(0, RARE_ROW_KEYS))
+      for (const [at, key] of keys.entries()) {
+        if (at >= RARE_ROW_KEYS && !this.isPromising()) break
         if (agreesIn(await this.sort(group, key.sql), key)) agreeing ??= key
+      }
     }
-    const [only] = sites.length === 1 && this.hasEffect ? sortable : []
+    const [only] = sites.length === 1 && this.isPromising() ? sortable : []
     const isRuledOut =
       only && ((await this.tryEveryChoice(only)) || (await this.pins(only, agreeing)))
     if (this.isFound) return 'valid'
     if (!this.hasRun) return 'unasked'
     const hasFixedPart = [...this.target.parts.keys()].some((part) => !this.varies(part))
     return isRuledOut || (hasFixedPart && !this.reference.isUsedUp()) ? 'wrong' : 'open'
+  }
+
+  /** False if the order changes nothing, or only the columns that are right already. */
+  private isPromising(): boolean {
+    const wrong = [...this.target.parts.keys()].filter((part) => part !== WHOLE)
+    if (wrong.length === 0 || !this.varies(WHOLE)) return this.hasEffect
+    return wrong.some((part) => this.varies(part))
   }
 
   private varies(part: string): boolean {

@@ -102,6 +102,7 @@ describe('other statements', { tags: 'slow' }, () => {
     'WITH next AS (SELECT id FROM acct FETCH FIRST 2 ROWS ONLY) DELETE FROM acct USING next WHERE acct.id = next.id;',
     'DELETE FROM acct WHERE id IN (SELECT id FROM acct ORDER BY id % 2 LIMIT 3 OFFSET 1);',
     'CREATE TABLE few AS SELECT id FROM acct UNION ALL SELECT 0 LIMIT 2;',
+    `${ARCHIVE} ALTER TABLE arch RENAME TO old; INSERT INTO old (id) (SELECT id FROM acct);`,
     'CREATE TABLE few (k INT); INSERT INTO few SELECT id FROM acct LIMIT 4;',
     'CREATE TABLE few AS SELECT row_number() OVER () AS n, id FROM acct;',
     'CREATE TABLE few AS SELECT DISTINCT ON (id % 2) id, bal FROM acct;',
