@@ -3,7 +3,7 @@ import { CommanderError } from 'commander'
 import { ConsentMissing, TargetLost, UsageError } from '../core/errors.js'
 import { EXIT, StoppedBySignal } from '../core/exit-codes.js'
 import { LAUNCHER } from '../core/launcher.js'
-import { DiskFull, isOutOfSpace } from '../core/write-errors.js'
+import { DiskFull, explainFileSizeError, isOutOfSpace } from '../core/write-errors.js'
 import { createMasker } from '../report/mask.js'
 import { listUrlSecrets } from '../targets/postgres-protocol/settings/url-secrets.js'
 
@@ -21,7 +21,8 @@ export function reportCommandError(
   const write = (text: string) => print(mask(text))
   if (error instanceof CommanderError && error.exitCode === 0) return EXIT.agree // --help or --version.
   if (error instanceof StoppedBySignal) return error.exitCode
-  const mistake = error instanceof CommanderError ? toUsageError(error, command) : error
+  const mistake =
+    error instanceof CommanderError ? toUsageError(error, command) : explainFileSizeError(error)
   if (mistake instanceof UsageError) {
     write(formatErrorWithHint(mistake.message, mistake.hint))
     const isInconclusive = mistake instanceof DiskFull || mistake instanceof ConsentMissing

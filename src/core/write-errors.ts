@@ -41,3 +41,9 @@ export function isOutOfSpace(error: unknown): error is NodeJS.ErrnoException {
   const { code } = (error ?? {}) as NodeJS.ErrnoException
   return code === 'ENOSPC' || code === 'EDQUOT'
 }
+
+/** Turns a write beyond `ulimit -f`, which any temporary file can hit, into a UsageError. Other errors stay as they are. */
+export function explainFileSizeError(error: unknown): unknown {
+  if ((error as NodeJS.ErrnoException | undefined)?.code !== 'EFBIG') return error
+  return explainWriteError('a file', 'raise the limit with ulimit -f', error)
+}

@@ -1,5 +1,6 @@
 import { UsageError } from '../core/errors.js'
 import { formatCommand } from '../core/launcher.js'
+import { DiskFull, explainFileSizeError, isOutOfSpace } from '../core/write-errors.js'
 import { countSmokeChecks } from './case-tables.js'
 import { formatCheckCounts, suggestNextStep } from './checks/check-format.js'
 import { hasFailed } from './checks/check-summary.js'
@@ -32,8 +33,10 @@ export const VERDICT_STYLES: Readonly<
   'our-bug': { tone: 'fail', glyph: '!' },
 }
 
-export function classifyStopError(error: unknown): StopReason {
+export function classifyStopError(thrown: unknown): StopReason {
+  const error = explainFileSizeError(thrown)
   const message = error instanceof Error ? error.message : String(error)
+  if (error instanceof DiskFull || isOutOfSpace(error)) return { kind: 'disk-full', message }
   return { kind: error instanceof UsageError ? 'usage' : 'bug', message }
 }
 

@@ -11,7 +11,7 @@ import { pluralize } from './numbers.js'
 export type StopReason =
   | { readonly kind: 'budget' }
   | { readonly kind: 'interrupted'; readonly signal: 'SIGINT' | 'SIGTERM' | 'the caller' }
-  | { readonly kind: 'bug' | 'usage'; readonly message: string }
+  | { readonly kind: 'bug' | 'usage' | 'disk-full'; readonly message: string }
 
 /**
  * The exit code of every command with an event log. A mismatch without an excuse gives 1, whether or not
@@ -32,6 +32,8 @@ export function decideExitCode(
   if (checks && hasFailed(checks)) return { exitCode: 1, reason: formatCheckVerdict(checks) }
   const count = evidence.findings.filter(isCounted).length
   if (count > 0) return { exitCode: 1, reason: pluralize(count, 'finding') }
+  // The run stopped early, and may have been about to excuse its open mismatches.
+  if (ending.kind === 'disk-full') return { exitCode: 3, reason: ending.message }
   const { length } = evidence.ledger.unexcused
   if (length > 0)
     return {

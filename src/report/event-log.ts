@@ -9,11 +9,11 @@ import {
   rmSync,
 } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { assert } from '../core/errors.js'
+import { assert, UsageError } from '../core/errors.js'
 import { formatCommand } from '../core/launcher.js'
 import { explainWriteError, writeOrThrowUsageError } from '../core/write-errors.js'
 import { EVENT_VERSION, type EventBody, eventSchema, type RunEvent } from './events.js'
-import { excerptStoredCases, storeLongTexts } from './long-texts.js'
+import { excerptEvent, excerptStoredCases, storeLongTexts } from './long-texts.js'
 import { type Masker, maskDeep } from './mask.js'
 
 export const EVENTS_FILE = 'events.ndjson'
@@ -26,12 +26,15 @@ export interface EventLogOptions {
   /** Milliseconds since the epoch. */
   readonly now: () => number
   readonly mask: Masker
+  /** Takes the first failed write, which is otherwise thrown. Later events reach only the listeners. */
+  readonly onFailure?: (error: UsageError) => void
 }
 
 /** A run's event log, with one JSON line per event. The caller must close it. */
 export class EventLog {
   #seq = 0
   #closed = false
+  #hasFailed = false
   readonly #listeners: ((event: RunEvent) => void)[] = []
 
   private constructor(
@@ -74,7 +77,7 @@ export class EventLog {
     this.#listeners.push(listener)
   }
 
-  /** Writes one event and returns it as readers of the log will see it. Throws UsageError if the disk is full. */
+  /** Writes one event and returns it as readers of the log will see it. */
   append(body: EventBody): RunEvent {
     assert(!this.#closed, 'an event was appended to a closed log')
     const t = Math.max(0, Math.round(this.options.now() - this.startedAtMs))
@@ -90,13 +93,22 @@ export class EventLog {
   }
 
   #write(event: RunEvent, shouldSync: boolean): RunEvent {
+    // Readers ignore a partial line only at the end, so nothing may follow it.
+    if (this.#hasFailed) return excerptEvent(event)
     const next = `free up disk space; to see the findings so far: ${formatCommand('report', this.folder)}`
-    return writeOrThrowUsageError(`the event log in ${this.folder}`, next, () => {
-      const stored = storeLongTexts(event, this.folder)
-      appendFileSync(this.descriptor, formatLine(stored))
-      if (shouldSync) fsyncSync(this.descriptor)
-      return stored
-    })
+    try {
+      return writeOrThrowUsageError(`the event log in ${this.folder}`, next, () => {
+        const stored = storeLongTexts(event, this.folder)
+        appendFileSync(this.descriptor, formatLine(stored))
+        if (shouldSync) fsyncSync(this.descriptor)
+        return stored
+      })
+    } catch (error) {
+      if (!(error instanceof UsageError && this.options.onFailure)) throw error
+      this.#hasFailed = true
+      this.options.onFailure(error)
+      return excerptEvent(event)
+    }
   }
 
   close(): void {

@@ -26,11 +26,15 @@ const WHOLE_KEYS: ReadonlySet<string> = new Set([
 
 type Closed = EventOf<'finding-closed'>
 
+export function excerptEvent<T extends RunEvent>(event: T): T {
+  return excerptDeep(event, WHOLE_KEYS)
+}
+
 /** Replaces the long texts of a masked event with excerpts, and stores those of a finding in its folder. */
 export function storeLongTexts(event: RunEvent, runFolder: string): RunEvent {
-  if (event.type !== 'finding-closed') return excerptDeep(event, WHOLE_KEYS)
+  if (event.type !== 'finding-closed') return excerptEvent(event)
   const test = (event.test?.length ?? 0) > CASE_LENGTH_MAX ? undefined : event.test
-  const short = excerptDeep({ ...event, test }, WHOLE_KEYS)
+  const short = excerptEvent({ ...event, test })
   const files = { ...event.files }
   const store = (key: keyof typeof files, text: string): void => {
     // The name has the hash, because a run may log several cases under one id.

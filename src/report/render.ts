@@ -86,7 +86,10 @@ function writeFinding(finding: FindingSummary, summary: RunSummary, folder: stri
     'replace',
   )
   writeWholeFile(join(directory, 'case.sql'), finding.case, 'replace')
-  writeWholeFile(join(directory, 'original.case.sql'), finding.originalCase, 'replace')
+  // case.sql is always a copy, because users edit it.
+  const stored = finding.files?.originalCase
+  const original = stored ? { sameAs: join(directory, stored) } : finding.originalCase
+  writeWholeFile(join(directory, 'original.case.sql'), original, 'replace')
   if (finding.test !== undefined)
     writeWholeFile(join(directory, 'repro.test'), finding.test, 'replace')
   const { mismatch, oracle, status, attribution, seen, steps, files } = finding

@@ -13,31 +13,41 @@ import {
 } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 
-type Content = string | { readonly copyOf: string }
+/** `sameAs` makes a hard link, or a copy where the file system has none. */
+type Content = string | { readonly copyOf: string } | { readonly sameAs: string }
 
 /**
  * Writes a draft, then gives it its name, and creates the folder if needed. If that fails, nothing
  * is left and the system's error is thrown. With `create`, the error is EEXIST if the name is taken.
  */
 export function writeWholeFile(path: string, content: Content, mode: 'create' | 'replace'): void {
-  const write = (to: string): void =>
-    typeof content === 'string' ? writeFileSync(to, content) : copyFileSync(content.copyOf, to)
   const existing = statSync(path, { throwIfNoEntry: false })
   // A rename would put a file in the place of /dev/null or a pipe.
   if (mode === 'replace' && (existing?.isCharacterDevice() || existing?.isFIFO())) {
-    write(path)
+    writeContent(path, content)
     return
   }
   const created = mkdirSync(dirname(path), { recursive: true })
   const draft = join(dirname(path), `.goldeneye-${randomUUID()}.tmp`)
   try {
-    write(draft)
+    writeContent(draft, content)
     if (mode === 'replace') renameSync(draft, path)
     else linkOrRename(draft, path)
   } finally {
     rmSync(draft, { force: true })
     removeEmptyFolders(dirname(path), created)
   }
+}
+
+function writeContent(path: string, content: Content): void {
+  if (typeof content === 'string') writeFileSync(path, content)
+  else if ('copyOf' in content) copyFileSync(content.copyOf, path)
+  else
+    try {
+      linkSync(content.sameAs, path)
+    } catch {
+      copyFileSync(content.sameAs, path)
+    }
 }
 
 /** Like `writeWholeFile`, but returns false if the name is taken, even by a broken link. */

@@ -62,6 +62,11 @@ export class Interrupt {
     else if (!this.signal.aborted) await once(this.signal, 'abort')
   }
 
+  /** Stops the work without a signal, and so without its exit code. */
+  abort(): void {
+    this.controller.abort()
+  }
+
   close(): void {
     process.off('SIGINT', this.onInterrupt)
     process.off('SIGTERM', this.onTerminate)

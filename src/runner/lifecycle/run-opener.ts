@@ -20,6 +20,7 @@ import { type LakeRunSides, openSidesForRun } from '../open-targets/lake-run.js'
 import type { TargetIncident } from '../open-targets/opened-side.js'
 import { openRestartedSides } from '../open-targets/restarted-sides.js'
 import { DebugLog } from './debug-log.js'
+import type { Interrupt } from './interrupt.js'
 import { openRecord, type RunOutcome, type RunRecord, type RunTargets } from './run-record.js'
 import type { RunSpec } from './run-spec.js'
 import type { TimeLimit } from './time-limit.js'
@@ -43,7 +44,7 @@ export class RunOpener {
   constructor(
     private readonly spec: RunSpec,
     private readonly limit: TimeLimit,
-    private readonly signal: AbortSignal,
+    private readonly interrupt: Interrupt,
   ) {
     const { logLevel: level, hidesSql } = spec.output
     this.debugLog = new DebugLog({ level, hidesSql, secrets: this.secrets })
@@ -64,13 +65,14 @@ export class RunOpener {
       return { sides: await withStartupNotice(specs, output, () => this.openSides()) }
     } catch (error) {
       if (this.opened) return { outcome: await this.end(this.opened, error) }
-      if (this.signal.aborted) return {}
+      if (this.interrupt.signal.aborted) return {}
       throw error
     }
   }
 
   private async openSides(): Promise<LakeRunSides> {
-    const { spec, limit, signal } = this
+    const { spec, limit } = this
+    const { signal } = this.interrupt
     const onSecret = (secret: string) => this.secrets.push(secret)
     const { logger } = this.debugLog
     if (spec.kind === 'replay') {
@@ -108,6 +110,7 @@ export class RunOpener {
       facts,
       secrets: this.secrets,
       debugLog: this.debugLog,
+      stop: () => this.interrupt.abort(),
     })
   }
 

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { basename } from 'node:path'
 import { clock, THIS_RUN } from '../../config/surroundings.js'
 import { formatBuild, isOtherBuild } from '../../core/build.js'
+import type { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
 import type { TargetFacts } from '../../core/target.js'
 import { Ledger } from '../../execute/both-sides/ledger.js'
@@ -14,6 +15,7 @@ import { buildNote } from '../../report/note.js'
 import { type FileReporter, writeLastRunFile, writeReports } from '../../report/render.js'
 import type { RunObserver } from '../../report/run-observer.js'
 import { type RunSummary, summarizeRun } from '../../report/summary.js'
+import { printStderrLine } from '../../report/terminal/lines.js'
 import { writeOptionalOutput } from '../../report/terminal/optional-output.js'
 import { readOwnBuild } from '../../targets/processes/own-build.js'
 import { Redactor } from '../events/redact-events.js'
@@ -57,6 +59,8 @@ export interface RunTargets {
   readonly facts: Readonly<Record<'reference' | 'subject', TargetFacts>>
   readonly secrets: readonly string[]
   readonly debugLog: DebugLog
+  /** Stops the run, because its log cannot be written. */
+  readonly stop: () => void
 }
 
 export interface RunOutcome {
@@ -83,11 +87,17 @@ const KEY_BYTES = 32
 export function openRecord(
   output: RunOutput,
   description: RunDescription,
-  { facts, secrets, debugLog }: RunTargets,
+  { facts, secrets, debugLog, stop }: RunTargets,
 ): RunRecord {
   const { out, name = description.verb, resumed, observer } = output
   const mask = createMasker(secrets)
-  const options = { out, name, id: randomBytes(2).toString('hex'), now: clock.nowMs, mask }
+  let failure: UsageError | undefined
+  const onFailure = (error: UsageError): void => {
+    failure = error
+    stop()
+  }
+  const id = randomBytes(2).toString('hex')
+  const options = { out, name, id, now: clock.nowMs, mask, onFailure }
   const log = resumed
     ? EventLog.reopen(resumed.folder, resumed.events, options)
     : EventLog.open(options)
@@ -119,8 +129,10 @@ export function openRecord(
   const withholding = output.isDigested ? new Redactor(randomBytes(KEY_BYTES)) : undefined
   const append = (event: EventBody) => log.append(withholding?.event(event) ?? event)
   let isFinished = false
-  // Ignore events emitted while the targets close, after the run has finished.
-  const emit = (event: EventBody): void => void (isFinished || append(event))
+  // Ignore events emitted while the targets close, and the findings of a triage that a failed write cut short.
+  const emit = (event: EventBody): void => {
+    if (!isFinished && (!failure || event.type === 'incident')) append(event)
+  }
   return {
     emit,
     ledger: new Ledger(emit),
@@ -133,12 +145,18 @@ export function openRecord(
       if (isFinished) return { exitCode: EXIT.inconclusive }
       if (ending.kind === 'lost')
         append({ type: 'target-lost', target: ending.target, reason: ending.reason })
-      const how: StopReason = ending.kind === 'lost' ? { kind: 'budget' } : ending
+      const own: StopReason = ending.kind === 'lost' ? { kind: 'budget' } : ending
+      const how: StopReason = failure ? { kind: 'disk-full', message: failure.message } : own
       log.append({ type: 'run-finished', ...decideExitCode(summarizeRun(events), how) })
       isFinished = true
       log.close()
       observer?.onEnd()
-      return reportRun(log.folder, summarizeRun(events), output)
+      const summary = summarizeRun(events)
+      if (failure && summary.exitCode !== EXIT.findings) throw failure
+      const lost = failure ?? (own.kind === 'disk-full' ? own : undefined)
+      if (lost && summary.exitCode === EXIT.findings)
+        printStderrLine(`warning: the run is incomplete, because ${mask(lost.message)}`)
+      return reportRun(log.folder, summary, output)
     },
   }
 }
@@ -158,7 +176,7 @@ export function reportRun(
   { reporters, observer }: Pick<RunOutput, 'reporters' | 'observer'>,
 ): RunOutcome {
   const write = (): void => writeReports(folder, summary, reporters)
-  // A failure ranks above a full disk, and the event log has its evidence.
+  // A finding ranks above a full disk.
   if (summary.exitCode === EXIT.findings) writeOptionalOutput(`the report in ${folder}`, write)
   else write()
   writeOptionalOutput(`.last-run.json beside ${folder}`, () => writeLastRunFile(folder, summary))

@@ -47,7 +47,7 @@ export async function executeRun(
 ): Promise<RunOutcome> {
   const interrupt = new Interrupt(STOPPING[spec.kind], spec)
   const limit = new TimeLimit(interrupt.signal, spec.deadline?.hasKnown)
-  const opener = new RunOpener(spec, limit, interrupt.signal)
+  const opener = new RunOpener(spec, limit, interrupt)
   try {
     if (interrupt.exitCode !== undefined) return { exitCode: interrupt.exitCode }
     const { sides, outcome } = await openWithinDeadline(spec, opener, { limit, interrupt })
@@ -104,7 +104,8 @@ async function recordWork(
     if (end.kind !== 'interrupted') reportUnexcused(record, opened.sides)
     return record.finish(end.kind === 'interrupted' ? interrupt.ending : end)
   } catch (error) {
-    record.finish(classifyStopError(error))
+    const outcome = record.finish(classifyStopError(error))
+    if (outcome.exitCode === EXIT.findings) return outcome
     throw error
   }
 }

@@ -19,3 +19,10 @@ test.runIf(process.platform === 'linux')(
     expect(stderr).toMatch(/^goldeneye: the disk is full: [^\n]+\n {2}next: free up space[^\n]+\n$/)
   },
 )
+
+test('a write beyond the limit on file sizes is no bug in goldeneye', () => {
+  const printed: string[] = []
+  const error = Object.assign(new Error('file too large'), { code: 'EFBIG', syscall: 'write' })
+  expect(reportCommandError(error, (text) => printed.push(text))).toBe(2)
+  expect(printed.join('')).toContain('it exceeds the limit on file sizes')
+})

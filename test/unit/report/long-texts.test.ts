@@ -80,6 +80,8 @@ test('a long case is read back whole, also after a resume', () => {
   expect(listLargeFiles(folder)).toEqual(
     ['case.sql', 'case.txt', 'original.case.sql'].map((name) => `findings/${ID}/${name}`),
   )
+  const countLinks = (name: string) => statSync(join(folder, 'findings', ID, name)).nlink
+  expect(['case.sql', 'original.case.sql'].map(countLinks)).toEqual([1, 2])
   rmSync(join(folder, 'findings'), { recursive: true })
   expect(() => readEvents(file)).toThrow(/the case .* cannot be read \(ENOENT\)/)
 })
