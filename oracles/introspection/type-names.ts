@@ -43,6 +43,7 @@ export function isSameType(declared: string, listed: string): boolean {
 }
 
 function parseType(text: string): { readonly name?: string; readonly sizes?: string } {
-  const [, bare = '', sizes] = /^(.*?)(?<!\s)\s*(?:\((.*)\))?$/s.exec(text.toLowerCase()) ?? []
+  const [, name = text, sizes] = /^([^(]*)\((.*)\)$/s.exec(text.toLowerCase()) ?? []
+  const bare = name.toLowerCase().trimEnd()
   return { name: TYPES.find((type) => type.includes(bare))?.[1], sizes: sizes?.replaceAll(' ', '') }
 }

@@ -25,7 +25,7 @@ export function classifyError(outcome: Outcome): string | undefined {
   const words = outcome.message
     .replace(/\s(?:LINE \d|Did you mean|Candidate|This error signals).*/s, '')
     .replaceAll(
-      /Failed to commit(?: DuckLake transaction\.|:)|"[^"]*"|'[^']*'|\S*[\d_/]\S*|failed: .*/g,
+      /Failed to commit(?: DuckLake transaction\.|:)|"[^"]*"|'[^']*'|[^\s\d_/]{0,100}[\d_/]\S*|failed: .*/g,
       '',
     )
     .match(/[A-Za-z]{2,}/g)

@@ -266,7 +266,7 @@ class CaseReader {
   }
 
   private headerLine(token: Token): void {
-    const title = /^--[ \t]*goldeneye case[ \t]*(\S*)[ \t]*$/.exec(token.text)
+    const title = /^--[ \t]*goldeneye case[ \t]*(?![ \t])(\S*)[ \t]*$/.exec(token.text)
     if (title) {
       if (title[1] !== '1')
         this.plan.fail(

@@ -110,7 +110,7 @@ export function readNode(value: string): NodeChoice | undefined {
 
 /** Parses `pgjdbc 42.7.15 {"DateStyle":"ISO"}`: a driver's name, version and startup parameters. */
 export function readDriver(value: string): Driver | undefined {
-  const [, name, json] = /^([^{]+?)[ \t]+(\{.*\})$/s.exec(value) ?? []
+  const [, name, json] = /^([^{]*[^{ \t])[ \t]+(\{.*\})$/s.exec(value) ?? []
   if (name === undefined || json === undefined) return undefined
   try {
     const startup = parseJson(json) as Driver['startup']

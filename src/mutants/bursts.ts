@@ -166,7 +166,7 @@ function defineMixedResponseMutant(
   })
 }
 
-const COUNT = /\d+$/
+const COUNT = /(?<!\d)\d+$/
 
 function countIn(answer: readonly WireMessage[]): string | undefined {
   return answer.flatMap((frame) => COUNT.exec(readCommandTag(frame) ?? '') ?? [])[0]

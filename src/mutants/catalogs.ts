@@ -80,7 +80,7 @@ export const CATALOGS = {
   'end-lost-on-follower': defineFollowerMutant(
     'one follower loses the UPDATE that ends rows at a snapshot',
     {
-      statements: /\bupdate\b[\s\S]*\bset\s+end_snapshot\s*=/i,
+      statements: /\bupdate\b[^;]{1,1000}\bset\s+end_snapshot\s*=/i,
       every: 1,
       times: 0,
     },

@@ -133,7 +133,7 @@ export const PREPARED = {
     'a text parameter that has only digits is read as a number, so 007 becomes 7',
     (bytes, format) =>
       format === 0
-        ? Buffer.from(bytes.toString('latin1').replace(/^0+(?=\d+$)/, ''), 'latin1')
+        ? Buffer.from(bytes.toString('latin1').replace(/^(?=\d+$)0+(?=\d)/, ''), 'latin1')
         : bytes,
   ),
   'empty-parameter-as-null': defineParameterMutant(

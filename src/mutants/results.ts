@@ -24,7 +24,7 @@ export const CHOSEN_ROWS = {
     'the last row of a LIMIT has the values of the first row in the columns after the sort key',
     (result) => {
       const { sql, columns, rows } = result
-      const [, key] = /\border\s+by\s+"?(\w+)[^,]*\blimit\b[^()]*$/i.exec(sql) ?? []
+      const [, key] = /\border\s+by\s+"?(\w+)\b[^,]{0,200}\blimit\b[^()]{0,200}$/i.exec(sql) ?? []
       const [first, last] = [rows[0], rows.at(-1)]
       if (key === undefined || columns?.[0]?.name !== key || !first || !last) return result
       return { ...result, rows: rows.with(-1, [last[0] ?? null, ...first.slice(1)]) }

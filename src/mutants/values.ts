@@ -239,7 +239,7 @@ export const VALUES = {
     'the text of a DECIMAL lacks its trailing zeros',
     ['numeric'],
     {
-      text: (text) => text.replace(/\.0+$|(?<=\..*)0+$/, ''),
+      text: (text) => text.replace(/^([^.]*)(?:\.0+|(\.\d*[1-9])0+)$/, '$1$2'),
     },
   ),
   'infinity-as-inf': defineValueMutant(
@@ -352,10 +352,12 @@ function defineIntegerMutant(summary: string, change: (value: bigint) => bigint)
 }
 
 function convertMonthsToDays(text: string): string {
-  const count = (unit: string) => Number(new RegExp(`(\\S+) ${unit}`).exec(text)?.[1] ?? 0)
+  const count = (unit: string) => Number(new RegExp(`(?<!\\S)(\\S+) ${unit}`).exec(text)?.[1] ?? 0)
   const months = 12 * count('year') + count('mon')
   const days = count('day') + 30 * months
-  return months === 0 ? text : [`${days} days`, /\S*:\S*$/.exec(text)?.[0]].join(' ').trim()
+  return months === 0
+    ? text
+    : [`${days} days`, /(?<!\S)[^\s:]*:\S*$/.exec(text)?.[0]].join(' ').trim()
 }
 
 /** Reorders the entries in DuckDB's text for a struct or map, if all of them match `entry`. */

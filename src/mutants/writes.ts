@@ -125,7 +125,7 @@ export const WRITES = {
     'INSERT ... ON CONFLICT also counts the rows that it skipped',
     (result) => {
       const { sql, tag = '', columns, rows } = result
-      const isCounted = /\bon\s+conflict\b.*\bnothing\b/is.test(sql) && CHANGED.test(tag)
+      const isCounted = /\bon\s+conflict\b.{0,1000}\bnothing\b/is.test(sql) && CHANGED.test(tag)
       return isCounted && !columns && rows.length === 0 ? { ...result, tag: fakeTag(sql) } : result
     },
   ),
@@ -207,7 +207,7 @@ const INSERTED = new RegExp(`^\\s*insert\\s+into\\s+${TABLE}`, 'i')
 const CREATED = new RegExp(`^\\s*create\\s+(?:or\\s+replace\\s+)?table\\s+${TABLE}`, 'i')
 /** Matches a generated column, and captures its name, type and parenthesized expression. */
 const GENERATED = new RegExp(
-  `("[^"]+"|\\w+)([^(),]*(?:\\([^()]*\\))?[^(),]*)\\bgenerated\\s+always\\s+as\\s*(${BRACKETS})(?:\\s+virtual)?`,
+  `("[^"]+"|\\b\\w+\\b)([^(),]{0,100}(?:\\([^()]*\\)[^(),]{0,100})?)\\bgenerated\\s+always\\s+as\\s*(${BRACKETS})(?:\\s+virtual)?`,
   'gi',
 )
 

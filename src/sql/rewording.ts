@@ -30,21 +30,17 @@ const TOKEN_SYNONYMS: ReadonlyMap<string, string> = new Map([
 ])
 
 export function useSynonyms(sql: string): string {
-  const tokens = placedTokens(sql)
-  const reworded = tokens.reduceRight((text, token, at) => {
+  let [reworded, from, mayNameColumn] = ['', 0, false]
+  for (const token of placedTokens(sql)) {
+    // The text of an expression in a select list becomes the name of its column.
+    if (token.depth === 0 && /^(?:SELECT|RETURNING|WHERE)$/.test(token.word))
+      mayNameColumn = token.word !== 'WHERE'
     const synonym = TOKEN_SYNONYMS.get(token.text)
-    if (synonym === undefined || mayNameColumn(tokens, at)) return text
-    return text.slice(0, token.start) + synonym + text.slice(getTokenEnd(token))
-  }, sql)
-  return replaceFirst(reworded, HEAD_SYNONYMS)
-}
-
-/** The text of an expression in a select list becomes the name of its column. */
-function mayNameColumn(tokens: readonly PlacedToken[], end: number): boolean {
-  const clause = tokens.findLast(
-    ({ word, depth }, at) => at < end && depth === 0 && /^(?:SELECT|RETURNING|WHERE)$/.test(word),
-  )
-  return clause !== undefined && clause.word !== 'WHERE'
+    if (synonym === undefined || mayNameColumn) continue
+    reworded += sql.slice(from, token.start) + synonym
+    from = getTokenEnd(token)
+  }
+  return replaceFirst(reworded + sql.slice(from), HEAD_SYNONYMS)
 }
 
 const OPTIONAL_KEYWORDS: Replacements = [

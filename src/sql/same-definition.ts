@@ -1,5 +1,5 @@
 import { toCanonicalSql } from './canonical-sql.js'
-import { tokenize } from './lexer.js'
+import { type Token, tokenize } from './lexer.js'
 
 /**
  * Whether two catalog definitions mean the same. The catalog holds defaults, checks, views, macros and
@@ -17,7 +17,7 @@ const HAS_SQL = /^(?:"|unique=|CREATE |(?:table_)?macro |CHECK|FOREIGN KEY )|CAS
 /** An index's expressions, which are quoted as the elements of a list. */
 const INDEX_EXPRESSIONS = /^unique=.*?\] (?=CREATE )/s
 /** 1.5 does not print the options of an ART index, which have no effect. */
-const ART_OPTIONS = /(?= WITH \()(?<=^unique=(?:(?! USING ).)*\)) WITH \([^()]*\)(?=;)/s
+const ART_OPTIONS = /^(unique=(?:(?! USING ).)*?\)) WITH \([^()]*\)(?=;)/s
 /** Repeats the fields around it. 1.5 omits it if a table references itself. */
 const FOREIGN_KEY_TEXT =
   /(?=FOREIGN)(?<=FOREIGN KEY \[[^\]]*\] )FOREIGN KEY \([^()]*\) REFERENCES [^()]*\([^()]*\)(?= [^()]+? \[)/g
@@ -27,25 +27,41 @@ const NEXT_COLUMN = /, (?="[^"]*(?:""[^"]*)*" [A-Z])/
 function normalize(definition: string): string {
   const text = definition
     .replace(INDEX_EXPRESSIONS, (list) => list.replaceAll(/\\(.)|'/gs, '$1'))
-    .replace(ART_OPTIONS, '')
+    .replace(ART_OPTIONS, '$1')
     .replaceAll(FOREIGN_KEY_TEXT, '')
   // Constraints are sorted by their text, so their order depends on the version, too.
   return JSON.stringify(text.split(NEXT_CONSTRAINT).map(normalizeSql).sort())
 }
 
 /** The comment of a column or an object is not SQL, so it stays as it is. */
-function normalizeSql(text: string): string {
-  // Names in lists are not quoted, so what looks like a SQL comment is part of the definition.
-  const tokens = tokenize(text).filter((token) => token.text.trim() !== '')
-  const comment = tokens.findIndex(
-    ({ text: word }, at) =>
-      word === 'COMMENT' || (word === 'comment' && tokens[at + 1]?.text.startsWith('=')),
-  )
-  if (comment < 0) return toCanonicalSql(tokens)
-  const rest = text.slice(tokens[comment]?.start)
-  const end = rest.search(NEXT_COLUMN)
-  return (
-    toCanonicalSql(tokens.slice(0, comment)) +
-    (end < 0 ? rest : rest.slice(0, end) + normalizeSql(rest.slice(end)))
-  )
+function normalizeSql(definition: string): string {
+  let normalized = ''
+  for (let text = definition; ;) {
+    const { tokens, commentAt } = readUpToComment(text)
+    normalized += toCanonicalSql(tokens)
+    if (commentAt === undefined) return normalized
+    const end = text.slice(commentAt).search(NEXT_COLUMN)
+    if (end < 0) return normalized + text.slice(commentAt)
+    normalized += text.slice(commentAt, commentAt + end)
+    text = text.slice(commentAt + end)
+  }
+}
+
+const FIRST_WINDOW_LENGTH = 128
+
+/** Reads a window that doubles, so that a table with many comments is not read again for each. */
+function readUpToComment(text: string): { tokens: readonly Token[]; commentAt?: number } {
+  for (let length = FIRST_WINDOW_LENGTH; ; length *= 2) {
+    // Names in lists are not quoted, so what looks like a SQL comment is part of the definition.
+    const tokens = tokenize(text.slice(0, length)).filter((token) => token.text.trim() !== '')
+    const comment = tokens.findIndex(
+      ({ text: word }, at) =>
+        word === 'COMMENT' || (word === 'comment' && tokens[at + 1]?.text.startsWith('=')),
+    )
+    const isWhole = length >= text.length
+    // The window may have cut its last token short.
+    if (comment >= 0 && (isWhole || comment < tokens.length - 1))
+      return { tokens: tokens.slice(0, comment), commentAt: tokens[comment]?.start }
+    if (isWhole) return { tokens }
+  }
 }

@@ -65,6 +65,8 @@ function inferCode({
   return parseOutcome(reference ?? '').kind === 'error' ? 'missing-error' : undefined
 }
 
+const HEADING_LENGTH_MAX = 2_000
+
 /** Reads the type of the first wrong cell from the heading of the reference's rows. */
 function readColumnType(
   rows: string,
@@ -72,6 +74,7 @@ function readColumnType(
 ): string | undefined {
   const at = expectedRow.findIndex((cell, index) => cell !== actualRow[index])
   const column = firstLine(rows).split(' | ')[at] ?? ''
+  if (column.length > HEADING_LENGTH_MAX) return undefined
   return /^(?:\w+|.*?\)) ([A-Z][A-Z_ ]*(?:\(.*\))?(?:\[\d*\])*)$/.exec(column)?.[1]
 }
 
@@ -83,7 +86,7 @@ function parseObjects(side: string): readonly ObjectSummary[] {
     .map((text) => {
       const [head = '', columns, ...extraRows] = text.split('\n| ')
       const [, kind = '', name = '', description = '', extraCount = '0'] =
-        /^(.*?):(.*?): (.*?)(?:, (\d+) only here)?$/s.exec(head) ?? []
+        /^([^:]*):(.*?): (.*?)(?:, (\d+) only here)?$/s.exec(head) ?? []
       return {
         kind,
         name,
@@ -105,7 +108,7 @@ function decodeMismatch(mismatch: AnyMismatch): Partial<Anomaly> & { facts: Mism
   return { code: found?.code, facts: { ...found?.facts, ...divergence } }
 }
 
-const DIVERGENCE = /^at snapshot (\d+).*? it parts from its serial replay: (.*)$/s
+const DIVERGENCE = /^at snapshot (\d+)(?!\d).*? it parts from its serial replay: (.*)$/s
 
 /** Summaries of releases without codes, by kind of mismatch. Each named group is a fact. The first match wins. */
 const SUMMARIES: readonly (readonly [kind: string, code: MismatchCode, pattern: RegExp])[] = [
@@ -156,7 +159,7 @@ function decodeSummary(mismatch: AnyMismatch): Anomaly | undefined {
 function decodeValue({ summary, reference = '', subject = '' }: AnyMismatch): Anomaly | undefined {
   if (subject.startsWith('no result set')) return { code: 'missing-result-set' }
   const [, twoWays, expected, actual] =
-    /^(sent in two ways, )?\((.*)\) became \((.*)\)$/s.exec(summary) ?? []
+    /^(?=.*\)$)(sent in two ways, )?\((.*)\) became \((.*)\)$/s.exec(summary) ?? []
   if (expected === undefined || actual === undefined) return undefined
   const modes = [reference, subject].map((side) => /^(.+?), step \d/.exec(side)?.[1] ?? 'simple')
   const rows = { expectedRow: expected.split(' | '), actualRow: actual.split(' | ') }

@@ -15,7 +15,7 @@ export function parseSymptom({ shows: stored, fault = '', change = '' }: StoredS
   const { shows, format } = parseValueSymptom(stored)
   const [, type, how = shows] = /^([A-Z][^:]*): (.*)$/s.exec(shows) ?? []
   const valueChange = parseValueChange(how)
-  const [, actual, expected] = /^(.*?) where (.*) was right$/.exec(how) ?? []
+  const [, actual, expected] = /^(?=.* was right$)(.*?) where (.*) was right$/.exec(how) ?? []
   const facts: SymptomFacts = {
     change: valueChange,
     outcomes: actual === undefined || expected === undefined ? undefined : { expected, actual },

@@ -16,7 +16,7 @@ const BOUNDARY_VALUES: readonly bigint[] = [
 /** Numbers with a larger exponent are near the limits of floating-point types. */
 const EXPONENT_MAX = 30
 
-const NUMBER = /^(\d*)(\.?)(\d*)([eE][+-]?\d+)?$/
+const NUMBER = /^(\d*)(?!\d)(\.?)(\d*)([eE][+-]?\d+)?$/
 
 /** Whether an unsigned text is a number. Underscores between digits are allowed. */
 export function isNumber(text: string): boolean {
@@ -31,7 +31,7 @@ export function anonymizeNumber(swap: NumberReplacer, text: string): string {
   const [, whole = '', point = '', fraction = '', exponent = ''] =
     NUMBER.exec(text.replaceAll('_', '')) ?? []
   if (Math.abs(Number(exponent.slice(1))) >= EXPONENT_MAX) return text
-  const other = whole.replace(/[1-9]\d*$/, (digits) => anonymizeInteger(swap, digits))
+  const other = whole.replace(/[1-9]\d*/, (digits) => anonymizeInteger(swap, digits))
   return (
     other +
     point +

@@ -1,26 +1,49 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { quoteString } from '../../sql/identifiers.js'
 import type { NumberReplacer } from './swap.js'
 
 /** One character, or an escape sequence in a BLOB, a regular expression or a pattern. */
 const UNIT = /\\x[0-9A-Fa-f]{2}|\\u[0-9A-Fa-f]{4}|\\[\s\S]|[\s\S]/gu
 
+const CHUNK = new RegExp(`(?:${UNIT.source}){1,1024}`, 'gu')
+/** The replacer remembers each prefix, so a longer text keeps only those of its first chunk. */
+const PREFIXED_LENGTH_MAX = 4_096
+
 /**
  * Replaces a text, preserving its character count, byte count and shared prefixes, so that `ab%`
  * still matches.
  */
 export function anonymizeText(swap: NumberReplacer, text: string): string {
+  if (text.length <= PREFIXED_LENGTH_MAX) return anonymizePrefixes(swap, text)
+  const secret = swap(hash('sha256', text.toLowerCase()), 0n, 2n ** 256n)
+  return text.replaceAll(CHUNK, (chunk, at: number) => {
+    if (at === 0) return anonymizePrefixes(swap, chunk)
+    const noise = hash('shake256', `${secret} ${at}`, {
+      outputLength: 2 * chunk.length,
+      outputEncoding: 'buffer',
+    })
+    const units = chunk.match(UNIT) ?? []
+    return units
+      .map((unit, place) => anonymizeUnit(unit, (_, size) => noise.readUInt16LE(2 * place) % size))
+      .join('')
+  })
+}
+
+function anonymizePrefixes(swap: NumberReplacer, text: string): string {
   let before = ''
-  const others = (text.match(UNIT) ?? []).map((unit) => {
-    const other = /^\\x./.test(unit)
-      ? anonymizeByte(swap, before, unit)
-      : anonymizeLetter(swap, before, unit)
-    before = createHash('sha256')
-      .update(before + unit.toLowerCase())
-      .digest('hex')
+  const choose: Choose = (value, size) => Number(swap(before, BigInt(value), BigInt(size)))
+  return text.replaceAll(UNIT, (unit) => {
+    const other = anonymizeUnit(unit, choose)
+    before = hash('sha256', before + unit.toLowerCase())
     return other
   })
-  return others.join('')
+}
+
+/** Chooses the replacement of a number below `size`. */
+type Choose = (value: number, size: number) => number
+
+function anonymizeUnit(unit: string, choose: Choose): string {
+  return unit.length === 4 ? anonymizeByte(unit, choose) : anonymizeLetter(unit, choose)
 }
 
 /** Digits are replaced in chunks no longer than the hash that replaces them. */
@@ -35,9 +58,9 @@ export function anonymizeDigits(swap: NumberReplacer, text: string, base: 2 | 16
 }
 
 /** A byte stays on the same side of 0x80, because that decides whether it is a character by itself. */
-function anonymizeByte(swap: NumberReplacer, before: string, unit: string): string {
+function anonymizeByte(unit: string, choose: Choose): string {
   const byte = Number.parseInt(unit.slice(2), 16)
-  const low = Number(swap(before, BigInt(byte & 0x7f), 128n))
+  const low = choose(byte & 0x7f, 128)
   return `\\x${((byte & 0x80) | low).toString(16).padStart(2, '0').toUpperCase()}`
 }
 
@@ -45,18 +68,22 @@ const KINDS = [/^\p{Ll}$/u, /^\p{Lu}$/u, /^\p{Lo}$/u, /^\p{Nd}$/u]
 
 const alphabets = new Map<string, readonly string[]>()
 
+const alphabetsByLetter = new Map<string, readonly string[]>()
+
 /** Characters other than letters and digits are kept. */
-function anonymizeLetter(swap: NumberReplacer, before: string, letter: string): string {
+function anonymizeLetter(letter: string, choose: Choose): string {
+  const alphabet = alphabetsByLetter.getOrInsertComputed(letter, findAlphabet)
+  if (alphabet.length === 0) return letter
+  // Upper- and lower-case ASCII letters map to the same letter, because their alphabets have the same length.
+  return alphabet[choose(alphabet.indexOf(letter), alphabet.length)] ?? letter
+}
+
+function findAlphabet(letter: string): readonly string[] {
   const kind = KINDS.find((one) => one.test(letter))
-  if (!kind) return letter
+  if (!kind) return []
   const block = (letter.codePointAt(0) ?? 0) & ~0xff
   const id = `${block} ${Buffer.byteLength(letter)} ${kind}`
-  const alphabet = alphabets.getOrInsertComputed(id, () =>
-    listSimilarCharacters(letter, block, kind),
-  )
-  // Upper- and lower-case ASCII letters map to the same letter, because their alphabets have the same length.
-  const at = swap(before, BigInt(alphabet.indexOf(letter)), BigInt(alphabet.length))
-  return alphabet[Number(at)] ?? letter
+  return alphabets.getOrInsertComputed(id, () => listSimilarCharacters(letter, block, kind))
 }
 
 /**

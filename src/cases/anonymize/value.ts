@@ -1,3 +1,4 @@
+import { NESTING_MAX } from '../../core/limits.js'
 import { convertCivilDateToDays, formatDate, isCivilDate } from '../../values/text/calendar.js'
 import { anonymizeNumber, isNumber } from './numbers.js'
 import type { NumberReplacer } from './swap.js'
@@ -26,7 +27,8 @@ const FILE =
  * Replaces a value with one of the same kind: number, date, list and so on. Equal texts get equal
  * replacements.
  */
-export function anonymizeValue(swap: NumberReplacer, text: string): string {
+export function anonymizeValue(swap: NumberReplacer, text: string, depth = 0): string {
+  if (depth > NESTING_MAX) return anonymizeText(swap, text)
   const sign = /^[+-]/.exec(text)?.[0] ?? ''
   const unsigned = text.slice(sign.length)
   if (WORDS.has(unsigned.toLowerCase()) || /^\$(?:$|[.[])/.test(text)) return text
@@ -39,19 +41,21 @@ export function anonymizeValue(swap: NumberReplacer, text: string): string {
   if (SHAPES.test(text))
     return text.replaceAll(/[\d.]+/g, (number) => anonymizeNumber(swap, number))
   const [, path, ending] = FILE.exec(text) ?? []
-  if (path && ending) return anonymizeValue(swap, path) + ending
-  if (/^[[{(].*[\]})]$/s.test(text)) return anonymizeNested(swap, text)
+  if (path && ending) return anonymizeValue(swap, path, depth + 1) + ending
+  if (/^[[{(].*[\]})]$/s.test(text)) return anonymizeNested(swap, text, depth + 1)
   return anonymizeTemporal(swap, text) ?? anonymizeText(swap, text)
 }
 
 /** Replaces the parts between brackets, commas, equals signs and quotes. Names before a colon are kept. */
-function anonymizeNested(swap: NumberReplacer, text: string): string {
+function anonymizeNested(swap: NumberReplacer, text: string, depth: number): string {
   const pieces =
     text.match(
       /"[^"\\]*(?:\\.[^"\\]*)*"|'[^'\\]*(?:(?:\\.|'')[^'\\]*)*'|[[\]{}(),=]|[^[\]{}(),="']+/g,
     ) ?? []
   return pieces
-    .map((piece, at) => (isName(piece, pieces[at + 1]) ? piece : anonymizePiece(swap, piece)))
+    .map((piece, at) =>
+      isName(piece, pieces[at + 1]) ? piece : anonymizePiece(swap, piece, depth),
+    )
     .join('')
 }
 
@@ -60,15 +64,16 @@ function isName(piece: string, next: string | undefined): boolean {
   return /^["']/.test(piece) && next !== undefined && /^\s*:/.test(next)
 }
 
-function anonymizePiece(swap: NumberReplacer, piece: string): string {
+function anonymizePiece(swap: NumberReplacer, piece: string, depth: number): string {
   const quote = /^["']/.exec(piece)?.[0]
-  if (quote) return quote + anonymizeValue(swap, piece.slice(1, -1)) + quote
+  if (quote) return quote + anonymizeValue(swap, piece.slice(1, -1), depth) + quote
   // A part is `a: 1`, or `: 1` after a quoted name, or `1`.
-  const [, before = '', value = '', after = ''] =
-    /^(\s*(?:[^:]*:(?!\d{2}\b))?\s*)([\s\S]*?)(\s*)$/.exec(piece) ?? []
+  const before = /^(?:[^:]*:(?!\d{2}\b))?\s*/.exec(piece)?.[0] ?? ''
+  const value = piece.slice(before.length).trimEnd()
+  const after = piece.slice(before.length + value.length)
   return value === '' || /^[[\]{}(),=]$/.test(value)
     ? piece
-    : before + anonymizeValue(swap, value) + after
+    : before + anonymizeValue(swap, value, depth) + after
 }
 
 /**

@@ -170,7 +170,7 @@ function pickWidestTolerance(calls: readonly UnorderedCall[], otherwise: CellRul
 }
 
 /** Types that can hold a sum of floats, also nested, or cast to VARCHAR. */
-const HOLDS_FLOATS = /\b(FLOAT|DOUBLE)\b|^VARCHAR$|\bVARCHAR\b.*[\])]$/
+const HOLDS_FLOATS = /\b(FLOAT|DOUBLE)\b|^VARCHAR$|^(?=.*[\])]$).*\bVARCHAR\b/
 
 /** Only floating-point additions are inexact; sums of integers and decimals are compared exactly. */
 function adjustRuleForType(rule: CellRule, column: Column | undefined): CellRule {

@@ -83,7 +83,7 @@ export const CONNECTION_QUERIES: LookupGroup = {
     select(
       'several-functions',
       'current_schema(), session_user, 7',
-      expectValue('two names and 7', /. .+ 7$/),
+      expectValue('two names and 7', /^(?=.* 7$).+ .+ 7$/),
     ),
     select('backend-pid', 'pg_backend_pid()', NUMBER),
     select('recovery', 'NOT pg_is_in_recovery()', TRUE),

@@ -1,3 +1,4 @@
+import { NESTING_MAX } from '../../core/limits.js'
 import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { isIdentifier } from '../../sql/lexer.js'
 import type { PlacedToken } from '../../sql/query-tokens.js'
@@ -34,6 +35,8 @@ const MAKES_TIME = /^(?:INTERVAL|DATE\w*|TIME\w*|(?:TO|MAKE)_\w+|EPOCH\w*)$/
  * `names` has the columns and macros that hold random values.
  */
 export function findRandomUse(tokens: Tokens, names: ReadonlySet<string>): RandomUse {
+  if (tokens.some(({ depth }) => depth > NESTING_MAX)) return { waived: INVARIANTS, aliases: [] }
+  const query = indexQuery(tokens)
   const waived = new Set(picksAnyRows(tokens) ? INVARIANTS : [])
   const aliases = new Set<string>()
   // A subquery's alias is defined after its use, so the second round follows the aliases.
@@ -41,7 +44,7 @@ export function findRandomUse(tokens: Tokens, names: ReadonlySet<string>): Rando
     for (const at of tokens.keys()) {
       const isCall = known === names && isRandomAt(tokens, at)
       if (!isCall && !readsName(tokens, at, known)) continue
-      const use = followValue(tokens, { from: at, to: at + 1 }, isCall)
+      const use = followValue(query, { from: at, to: at + 1 }, isCall)
       for (const one of use.waived) waived.add(one)
       for (const one of use.aliases) aliases.add(one)
     }
@@ -67,18 +70,27 @@ interface Span {
 }
 
 /** Examines the expression around a random value, and then the expressions around its subquery. */
-function followValue(tokens: Tokens, value: Span, isCall: boolean): RandomUse {
-  const clause = findClause(tokens, value.from)
+function followValue(query: IndexedQuery, value: Span, isCall: boolean): RandomUse {
+  const { tokens, places, examined } = query
+  const clause = places[value.from]?.clause ?? -1
   const keyword = tokens[clause]?.word ?? ''
-  if (SELECTS_ROWS.test(keyword))
-    return { waived: shufflesSeries(tokens, clause) ? [] : INVARIANTS, aliases: [] }
+  const brackets = places[clause]?.brackets
+  if (SELECTS_ROWS.test(keyword)) {
+    const isHarmless = keyword === 'ORDER' && shufflesSeries(tokens, brackets?.from ?? 0, clause)
+    return { waived: isHarmless ? [] : INVARIANTS, aliases: [] }
+  }
   // Such a name is in a list of columns, or in their definitions.
   if (!isCall && (!COMPUTES.test(keyword) || keyword === 'DEFAULT')) return NO_USE
-  const item = findItem(tokens, clause, value)
+  const last = examined.get(clause)
+  const isInLast = last !== undefined && last.from <= value.from && value.from < last.to
+  const item = isInLast ? last : { ...findItem(tokens, clause, value), values: new Set<number>() }
+  examined.set(clause, item)
+  // What is around two values of an item is the whole item, so a third adds nothing.
+  if (item.values.size === 2 || item.values.has(value.from)) return NO_USE
+  item.values.add(value.from)
   const around = [...tokens.slice(item.from, value.from), ...tokens.slice(value.to, item.to)]
   const alias = tokens[item.to - 2]?.word === 'AS' ? tokens[item.to - 1] : undefined
-  const subquery = keyword === 'SELECT' ? findBrackets(tokens, clause) : undefined
-  const outer = subquery ? followValue(tokens, subquery, false) : NO_USE
+  const outer = keyword === 'SELECT' && brackets?.to ? followValue(query, brackets, false) : NO_USE
   return {
     waived: [...listBrokenInvariants(around.filter((one) => one !== alias)), ...outer.waived],
     aliases: [...(alias ? [normalizeIdentifier(alias.text)] : []), ...outer.aliases],
@@ -94,15 +106,30 @@ function listBrokenInvariants(around: Tokens): readonly Invariant[] {
   return [...(has(COARSENS) ? ['distinct' as const] : []), ...(makesTime ? ['clock' as const] : [])]
 }
 
-/** Returns the index of the keyword whose clause has the token, or -1. */
-function findClause(tokens: Tokens, from: number): number {
-  let depth = tokens[from]?.depth ?? 0
-  for (let at = from - 1; at >= 0; at -= 1) {
-    const token = tokens[at] as PlacedToken
-    depth = Math.min(depth, token.depth)
-    if (token.depth === depth && startsClause(token)) return at
-  }
-  return -1
+interface Place {
+  /** The index of the keyword whose clause has the token, or -1. */
+  readonly clause: number
+  /** The brackets around the token. `to` is 0 if they are never closed. */
+  readonly brackets?: { readonly from: number; to: number }
+}
+
+interface IndexedQuery {
+  readonly tokens: Tokens
+  readonly places: readonly Place[]
+  /** The item of each clause that was examined last, and the positions of its examined values. */
+  readonly examined: Map<number, Span & { readonly values: Set<number> }>
+}
+
+function indexQuery(tokens: Tokens): IndexedQuery {
+  const open: Place[] = [{ clause: -1 }]
+  const places = tokens.map((token, at): Place => {
+    for (const { brackets } of open.splice(token.depth + 1)) if (brackets) brackets.to = at + 1
+    const { clause = -1 } = open.at(-1) ?? {}
+    const place = open[token.depth] ?? { clause, brackets: { from: at - 1, to: 0 } }
+    open[token.depth] = startsClause(token) ? { ...place, clause: at } : place
+    return place
+  })
+  return { tokens, places, examined: new Map() }
 }
 
 function startsClause({ word }: PlacedToken): boolean {
@@ -123,17 +150,11 @@ function findItem(tokens: Tokens, clause: number, value: Span): Span {
   return { from, to }
 }
 
-/** Finds the brackets around a token. Undefined at the top level. */
-function findBrackets(tokens: Tokens, inner: number): Span | undefined {
-  const isOutside = ({ depth }: PlacedToken): boolean => depth < (tokens[inner]?.depth ?? 0)
-  const from = tokens.findLastIndex((token, at) => at < inner && isOutside(token))
-  const last = tokens.findIndex((token, at) => at > inner && isOutside(token))
-  return from < 0 || last < 0 ? undefined : { from, to: last + 1 }
-}
+const SERIES_TOKENS_MAX = 100
 
 /** Whichever row `ORDER BY random()` picks from a series of numbers, it is neither NULL nor a time. */
-function shufflesSeries(tokens: Tokens, clause: number): boolean {
-  const { from = 0 } = findBrackets(tokens, clause) ?? {}
+function shufflesSeries(tokens: Tokens, from: number, clause: number): boolean {
+  if (clause - from > SERIES_TOKENS_MAX) return false
   const query = tokens.slice(from, clause + 1).map(({ word, text }) => word || text)
   return /^\( SELECT \w+ FROM (?:GENERATE_SERIES|RANGE) \([\d, ]+\)[\w() ]* ORDER$/.test(
     query.join(' '),

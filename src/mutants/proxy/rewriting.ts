@@ -18,7 +18,8 @@ export function withMaskedLiterals(change: SqlRewrite): SqlRewrite {
     const numbers = new Map<string, number>()
     const hidden = tokenize(sql).map(({ kind, text }) => {
       const [begin, end = begin] = HIDDEN[kind] ?? []
-      if (begin === undefined) return text
+      // Patterns take quadratic time on a long run of spaces.
+      if (begin === undefined) return text.length > SPACES_MAX && text.trim() === '' ? '\n' : text
       const number = numbers.getOrInsertComputed(text, () => texts.push(text) - 1)
       return `${begin}${number}${end}`
     })
@@ -31,6 +32,8 @@ export function withMaskedLiterals(change: SqlRewrite): SqlRewrite {
     )
   }
 }
+
+const SPACES_MAX = 100
 
 const HIDDEN: Readonly<Record<string, readonly string[]>> = {
   string: ["'"],
@@ -63,7 +66,7 @@ type Replacement = string | ((found: string, ...groups: string[]) => string)
  */
 export function createSqlReplacement(pattern: string, by: Replacement): SqlRewrite {
   const source = pattern.replaceAll(' ', String.raw`\s+`)
-  const isWord = /^\w/.test(pattern)
+  const isWord = /^(?:\w|\(*\\[wd])/.test(pattern)
   const found = new RegExp(isWord ? String.raw`\b${source}` : source, 'gi')
   const change = (text: string): string =>
     text.replace(found, (all: string, ...more: (string | undefined)[]) => {

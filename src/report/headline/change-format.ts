@@ -54,7 +54,7 @@ export function resolvePgTypeName(declared = ''): string | undefined {
 
 /** Drops the parameters, fields or labels of a type: `DECIMAL(4,1)[]` becomes `DECIMAL[]`. */
 export function shortenTypeName(type: string): string {
-  return type.replace(/\(.*\)/s, '')
+  return type.replace(/^([^(]*)\(.*\)/s, '$1')
 }
 
 /** Drops the case's own schema, which holds nearly all of its objects. */

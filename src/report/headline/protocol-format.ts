@@ -103,5 +103,8 @@ function describeViolation(finding: TypedFinding): Sentences {
 
 /** A server may support only some of the formats. */
 function readCopyFormat(finding: TypedFinding): string {
-  return /\bSTDIN\b.*\b(CSV|BINARY)\b/is.exec(getMismatchSql(finding))?.[1]?.toLowerCase() ?? 'text'
+  return (
+    /\bSTDIN\b.{0,1000}\b(CSV|BINARY)\b/is.exec(getMismatchSql(finding))?.[1]?.toLowerCase() ??
+    'text'
+  )
 }

@@ -44,7 +44,7 @@ function isWrapped(left: string, right: string): boolean {
 /** The significant digits, without sign, decimal point and exponent. */
 function extractSignificantDigits(text: string): string {
   return text
-    .replace(/e.*$/i, '')
+    .replace(/e.*/is, '')
     .replace(/[-.]/g, '')
     .replace(/^0+|0+$/g, '')
 }

@@ -45,6 +45,21 @@ export const LONG_SQL: readonly Shape[] = [
   ['TRUNCATE a', ', a', ';'],
   ['', 'EXPLAIN ANALYZE ', 'SELECT 1;'],
   ['WITH a AS ', '(COPY a ', ''],
+  ['INSERT INTO t VALUES (1)', ', (random())', ';'],
+  ['SELECT 1', ' + random()', ';'],
+  ['SELECT 1', ', (SELECT random())', ';'],
+  ['SELECT ', '(SELECT ', 'random()', ')', ';'],
+  ['SELECT 1 ORDER BY 1', ', random()', ';'],
+  ['UPDATE t SET ', 'a', ' = 1;'],
+  ['UPDATE t SET a = 1', ' ', 'WHERE b;'],
+  ['SELECT ', '1', ';'],
+  ['"a" INTEGER', ' COMMENT a, "b" INTEGER'],
+  ['WITH ', '/*', '_'],
+  ['SELECT 1 ', '/*', ' ', '*/', ';'],
+  ['unique=', ' WITH (a)'],
+  ['`', ' ', 'a'],
+  ['.read a', ' ', 'b'],
+  ['', ' ', 'a b'],
 ]
 
 /** Long values, as servers print them. */
@@ -60,6 +75,14 @@ export const LONG_VALUES: readonly Shape[] = [
   ['[', '1, ', '1]'],
   ['{"', '\\"', '"}'],
   ['', 'xyz-'],
+  ['', ':'],
+  ['', '1.'],
+  ['a', '.gz'],
+  ['[a', ' ', 'b]'],
+  ['', 'a where '],
+  ['(', ') became ('],
+  ['at snapshot ', '1'],
+  ['', "panicked at '"],
 ]
 
 const HEADS = [

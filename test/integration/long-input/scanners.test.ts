@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { UsageError } from '../../../src/core/errors.js'
 import {
@@ -8,35 +9,54 @@ import {
   LONG_VALUES,
   type Shape,
 } from './long-texts.js'
-import { IMPORTERS, type Scanner, SQL_SCANNERS, VALUE_SCANNERS } from './scanners.js'
+import {
+  ANONYMIZER,
+  IMPORTERS,
+  MUTANT_REWRITES,
+  type Scanner,
+  SQL_SCANNERS,
+  VALUE_SCANNERS,
+} from './scanners.js'
 
-/** A text that is 16 times as long costs 16 times as much if the cost is linear, and 256 times if it is quadratic. */
-const GROWTH = 16
-const COST_RATIO_MAX = 80
-/** Shorter times are noise, and count as this. */
-const FLOOR_MS = 0.5
 const LENGTH = 16_000
+/** Any scanner that reads the text faster passes, so most are not compared at all. */
+const CHEAP_MS = 40
+const SHORT_LENGTH = 1_000
+const SHORT_COUNT = 4
+/** A character costs the same in both lengths if the cost is linear, and over ten times as much if it is quadratic. */
+const COST_RATIO_MAX = 5
 const TRIES = 6
 
-/** Measures CPU time, to which the load of the machine does not add. */
-async function measureMs(scan: Scanner, text: string): Promise<number> {
-  const before = process.cpuUsage()
-  try {
-    await scan(text)
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error
-  }
-  const { user, system } = process.cpuUsage(before)
+/** Measures this thread's CPU time, without other processes, the compiler and most of the garbage collector. */
+async function measureMs(scan: Scanner, texts: readonly string[]): Promise<number> {
+  const before = process.threadCpuUsage()
+  for (const text of texts)
+    try {
+      await scan(text)
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error
+    }
+  const { user, system } = process.threadCpuUsage(before)
   return (user + system) / 1000
 }
 
-/** One try with a low ratio proves linear cost. Each try has a different text, because results are cached. */
+/**
+ * A linear scanner fails only if each try of a long text is slowed fivefold, and the short texts right after
+ * it never are. No two texts are equal, because results are cached.
+ */
 async function isLinear(scan: Scanner, shape: Shape): Promise<boolean> {
+  const [, unit, , closer = ''] = shape
+  const build = (length: number, serial: number): string =>
+    buildText(shape, length + serial * (unit + closer).length)
   for (let attempt = 0; attempt < TRIES; attempt += 1) {
-    const size = LENGTH + attempt * 50 * GROWTH
-    const short = await measureMs(scan, buildText(shape, size / GROWTH))
-    const long = await measureMs(scan, buildText(shape, size))
-    if (long < Math.max(short, FLOOR_MS) * COST_RATIO_MAX) return true
+    const long = build(LENGTH, attempt)
+    const longMs = await measureMs(scan, [long])
+    if (longMs < CHEAP_MS) return true
+    const short = Array.from({ length: SHORT_COUNT }, (_, at) =>
+      build(SHORT_LENGTH, attempt * SHORT_COUNT + at),
+    )
+    const linearMs = ((await measureMs(scan, short)) * long.length) / short.join('').length
+    if (longMs < linearMs * COST_RATIO_MAX) return true
   }
   return false
 }
@@ -62,11 +82,25 @@ async function listFailures(
 
 /** A pattern that uses stack for each character throws at about 8 million. */
 async function readsLongToken(scan: Scanner, shape: Shape): Promise<boolean> {
-  await measureMs(scan, buildText(shape, 9_000_000))
+  await measureMs(scan, [buildText(shape, 9_000_000)])
   return true
 }
 
 const RANDOM = await drawShapes(10)
+
+test('the check rejects a quadratic scanner, and accepts an expensive linear one', {
+  tags: 'slow',
+}, async () => {
+  const hashFor = (times: number, text: string): void => {
+    for (let at = 0; at < times; at += 1) hash('sha512', text)
+  }
+  const scanners: Readonly<Record<string, Scanner>> = {
+    quadratic: (text) => hashFor(text.length / 2, text),
+    linear: (text) => hashFor(4_000, text),
+  }
+  const failures = await listFailures(scanners, [['', 'a']], isLinear)
+  expect(failures).toEqual(['quadratic on ["","a"]: quadratic'])
+})
 
 describe('cost grows linearly, and the stack does not overflow,', () => {
   test('in the scanners of SQL', async () => {
@@ -75,6 +109,14 @@ describe('cost grows linearly, and the stack does not overflow,', () => {
 
   test('in the readers of values and messages', async () => {
     expect(await listFailures(VALUE_SCANNERS, [...LONG_VALUES, ...RANDOM], isLinear)).toEqual([])
+  })
+
+  test('in the anonymizer', { tags: 'slow' }, async () => {
+    expect(await listFailures(ANONYMIZER, [...LONG_VALUES, ...RANDOM], isLinear)).toEqual([])
+  })
+
+  test('in the mutants', { tags: 'slow' }, async () => {
+    expect(await listFailures(MUTANT_REWRITES, [...LONG_SQL, ...RANDOM], isLinear)).toEqual([])
   })
 
   test('in the importers', { tags: 'slow' }, async () => {

@@ -1,3 +1,6 @@
+import { classifyError } from '../../../oracles/lake-model/describe.js'
+import { createNumberReplacer } from '../../../src/cases/anonymize/swap.js'
+import { anonymizeValue } from '../../../src/cases/anonymize/value.js'
 import { toMessageTemplate } from '../../../src/cases/features/case-features.js'
 import { loadCase } from '../../../src/cases/import/load.js'
 import { readEffect } from '../../../src/cases/import/lost/effect.js'
@@ -6,6 +9,10 @@ import { toStatementTemplate } from '../../../src/cases/import/postgres/statemen
 import { guessSqlstate } from '../../../src/cases/import/server-log/message.js'
 import { hasOneRow } from '../../../src/compare/determined/one-row.js'
 import { volatileCall } from '../../../src/compare/determined/volatile.js'
+import { findRandomUse } from '../../../src/compare/varying/random-uses.js'
+import { CATALOGS } from '../../../src/mutants/catalogs.js'
+import { QUERIES } from '../../../src/mutants/queries.js'
+import { WRITES } from '../../../src/mutants/writes.js'
 import { readAttach } from '../../../src/sql/attach.js'
 import { countWidestColumnList } from '../../../src/sql/column-count.js'
 import { parseCopyFromStdin } from '../../../src/sql/copy-from-stdin.js'
@@ -20,6 +27,7 @@ import { numberPositionalParameters } from '../../../src/sql/parameters.js'
 import { findPlaceholders } from '../../../src/sql/placeholders.js'
 import { splitQuery } from '../../../src/sql/query-parts.js'
 import { queryShape, stripLimit } from '../../../src/sql/query-shape.js'
+import { placedTokens } from '../../../src/sql/query-tokens.js'
 import { readPaths } from '../../../src/sql/read-paths.js'
 import { toggleOptionalKeywords, useSynonyms } from '../../../src/sql/rewording.js'
 import { mayFailOnRow } from '../../../src/sql/row-errors.js'
@@ -42,6 +50,10 @@ import { splitStorageClause } from '../../../src/sql/storage-clause.js'
 import { listLiterals } from '../../../src/sql/string-value.js'
 import { isUnsupportedError } from '../../../src/sql/unsupported.js'
 import { findInsertRowRanges } from '../../../src/sql/values-rows.js'
+
+import { migrateMismatch } from '../../../src/stored/log-mismatches.js'
+import { parseSymptom } from '../../../src/stored/log-symptoms.js'
+
 import {
   type ContainedStatement,
   Containment,
@@ -55,6 +67,7 @@ import { moveCauseFirst } from '../../../src/targets/ducklake/lake-session.js'
 import { listAwaitedObjects } from '../../../src/targets/postgres-protocol/cluster/barrier/written-objects.js'
 import { parseEarlierInvalidation } from '../../../src/targets/postgres-protocol/invalidated.js'
 import { parseRowText } from '../../../src/targets/row-text.js'
+import { ReportReader } from '../../../src/targets/server-log/report-reader.js'
 import { normalizeJsonText } from '../../../src/values/compare/json-value.js'
 import { classifyValueDifference } from '../../../src/values/compare/value-difference.js'
 import { getTextReader } from '../../../src/values/postgres/from-pg-text.js'
@@ -117,7 +130,14 @@ export const SQL_SCANNERS: Readonly<Record<string, Scanner>> = {
   readEffect,
   toStatementTemplate,
   isSameDefinition: (sql) => isSameDefinition(sql, `${sql} x`),
+  findRandomUse: (sql) => findRandomUse(placedTokens(sql), new Set(['a'])),
 }
+
+export const MUTANT_REWRITES: Readonly<Record<string, Scanner>> = Object.fromEntries(
+  Object.entries({ ...QUERIES, ...WRITES, ...CATALOGS }).flatMap(([name, mutant]) =>
+    'rewrite' in mutant ? [[name, mutant.rewrite]] : [],
+  ),
+)
 
 const TYPES = [
   ...['INTEGER', 'DOUBLE', 'DECIMAL(18,3)', 'VARCHAR', 'BLOB', 'JSON', 'TIMESTAMP', 'INTERVAL'],
@@ -145,6 +165,22 @@ export const VALUE_SCANNERS: Readonly<Record<string, Scanner>> = {
   toMessageTemplate: (message) => toMessageTemplate(message, []),
   isUnsupportedError: (message) =>
     isUnsupportedError({ kind: 'error', errorClass: 'other', message }),
+  classifyError: (message) => classifyError({ kind: 'error', errorClass: 'other', message }),
+  parseSymptom: (shows) => parseSymptom({ shows }),
+  migrateMismatch: (text) =>
+    (['value', 'state', 'protocol', 'error-class'] as const).map((mismatch) =>
+      migrateMismatch({ mismatch, summary: text, reference: text, subject: `a\ntable:${text}` }),
+    ),
+  ReportReader: (text) => {
+    const reports = new ReportReader()
+    for (const line of ['panic: a', ...text.split('\n')]) reports.add(line)
+    return reports.take()
+  },
+}
+
+/** It is the slowest scanner, so it has a test of its own. */
+export const ANONYMIZER: Readonly<Record<string, Scanner>> = {
+  anonymizeValue: (text) => anonymizeValue(createNumberReplacer(new Uint8Array(1)), text),
 }
 
 /** The dialect is given, because choosing one would execute the script. */
@@ -161,6 +197,11 @@ export const IMPORTERS: Readonly<Record<string, Scanner>> = {
   report: importAs('a.md', (text) => `It fails:\n\n\`\`\`sql\nSELECT 1;\n\`\`\`\n\n${text}`),
   transcript: importAs('a.txt', (text) => `db=# SELECT 1;\ndb=# ${text}`),
   'case file': importAs('a.case.sql', (text) => `-- goldeneye case 1\n${text}`),
+  ...Object.fromEntries(
+    ['goldeneye case', '@driver a', '@params', '@compare', '@delivery', '@session', 'finding:'].map(
+      (start) => [start, importAs('a.case.sql', (text) => `-- ${start} ${text}\nSELECT 1;`)],
+    ),
+  ),
   sqllogictest: importAs('a.test', (text) => `statement ok\n${text}`),
   trace: importAs('a.jsonl', (sql) => `${JSON.stringify({ kind: 'sql', connection: 1, sql })}\n`),
   'stderr log': importAs(

@@ -4,7 +4,7 @@ import { printInputSql, type ReaderDoubt } from '../lost/lost-statement.js'
 import { isCompleteStatement, squeeze } from './prose.js'
 import { PLAIN_KEYWORD } from './sql-start.js'
 
-const SPAN = /(?<!`)(`+) *([^` ](?:[^`]*[^` ])?| ) *\1/g
+const SPAN = /(?<!`)(`+)([^`]+)\1/g
 const STARTS_PLAINLY = new RegExp(`^${PLAIN_KEYWORD}`)
 const NUMBERED = /^\d+[.)] /
 const CONTROL = /^(?:begin|start transaction|commit|rollback|checkpoint)$/i
@@ -26,7 +26,7 @@ export class InlineCode {
   /** Returns the statements to run for a line of prose. `following` is the text after it. */
   read(text: string, following: string, line: number): readonly string[] {
     const spans = [...text.matchAll(SPAN)]
-      .map(([, , code = '']) => code)
+      .map(([, , code = '']) => code.trim())
       .filter((code) => STARTS_PLAINLY.test(code))
     if (spans.length === 0) return []
     const words = text.replaceAll(SPAN, '').trim()

@@ -1,7 +1,7 @@
 import { loadModule, type Node, parseSync } from 'libpg-query'
 import { appendAll } from '../../../core/long-lists.js'
 import { findClosingBracket, iterateTopLevelIndexes } from '../../../sql/brackets.js'
-import { getTokenEnd, significantTokens, type Token } from '../../../sql/lexer.js'
+import { getTokenEnd, significantTokens, type Token, tokenize } from '../../../sql/lexer.js'
 import { applyTextEdits, type TextEdit } from '../../../sql/text-edits.js'
 
 // Loading the parser is slow, so import this file only when there is a statement to parse.
@@ -57,6 +57,9 @@ export class Source {
 
   /** Parses one statement. Returns undefined if PostgreSQL rejects it, as it does DuckDB-only syntax. */
   static read(sql: string): Source | undefined {
+    // PostgreSQL's lexer takes quadratic time on comments that open many others at once.
+    const isSlow = ({ kind, text }: Token) => kind !== 'string' && /(?:\/\*){100}/.test(text)
+    if (sql.includes('/*/*') && tokenize(sql).some(isSlow)) return undefined
     try {
       const [only, ...others] = parseSync(sql).stmts ?? []
       if (!only?.stmt || others.length > 0) return undefined

@@ -337,7 +337,7 @@ export class ScriptReader {
   private dotCommand(source: Source): void {
     const place = this.writer.placeAt(source, source.at)
     const written = readRestOfLine(source)
-    const [, name] = /^\.read\s+(['"]?.*?['"]?)\s*(?:;\s*)?$/i.exec(written) ?? []
+    const name = /^\.read\s(.*)/is.exec(written)?.[1]?.trim().replace(/;$/, '').trimEnd()
     const isRead = name !== undefined && this.writer.explainSkip() === undefined
     if (!isRead) this.paste.skipCommand(written, place)
     else

@@ -5,7 +5,7 @@ const RECEIVED = new RegExp(`^(?:${anyOf('received')}) ?:`, 'iu')
 
 /** Matches `connection authorized: user=me database=shop` in any language. */
 const AUTHORIZED = new RegExp(
-  `^(?:${anyOf('authorized')}) ?: \\S+=\\S+ (?:base de données |database |[^\\s=]+=)(\\S+)`,
+  `^(?:${anyOf('authorized')}) ?: [^\\s=]+=\\S+ (?:base de données |database |[^\\s=]+=)(\\S+)`,
   'iu',
 )
 

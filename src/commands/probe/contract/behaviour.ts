@@ -146,7 +146,7 @@ export function generalizeDifference({
   facts = {},
   subject,
 }: Difference): string | undefined {
-  if (mismatch === 'tag') return `the command tag is ${subject.replace(/(?: -?\d+)+$/, '')}`
+  if (mismatch === 'tag') return `the command tag is ${subject.replace(/(?: -?\d+){1,2}$/, '')}`
   if (code === 'wrong-column-name') return 'a column has the wrong name'
   if (mismatch === 'type' && code !== 'wrong-column-count')
     return `a column has the wrong type: ${subject}`

@@ -128,7 +128,7 @@ function groupIntoFindings(features: readonly FeatureResult[]): readonly ProbeFi
 function generalizeErrorMessage(error: string, name: string): string {
   const shape = error
     .replaceAll(/"[^"]*"|'[^']*'|`[^`]*`/g, '…')
-    .replace(/\{.*\}/s, '…')
+    .replace(/^([^{]*)\{.*\}/s, '$1…')
     .replaceAll(/\b[\w.]*\([^()]*(?:\([^()]*\)[^()]*)*\)/g, '…')
   return /^\w+$/.test(name) ? shape.replaceAll(new RegExp(`\\b${name}\\b`, 'g'), '…') : shape
 }

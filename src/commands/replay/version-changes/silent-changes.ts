@@ -10,7 +10,7 @@ export interface SilentChange {
   readonly isIn: (sql: string) => boolean
 }
 
-const S3_PARAMETERS = /^'s3:\/\/[^']*\?[^']*s3_/i
+const S3_PARAMETERS = /^'s3:\/\/[^'?]*\?[^']*s3_/i
 
 /** From DuckDB's page "Migrating to DuckDB 2.0". */
 const SILENT_CHANGES: readonly SilentChange[] = [

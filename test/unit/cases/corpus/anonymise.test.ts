@@ -236,3 +236,18 @@ describe('COPY data', () => {
     expect(dataOf('COPY t FROM stdin;\nR\\303\\266m\n\\.')).toEqual([''])
   })
 })
+
+test('a long text keeps its shape, its equality and its start, and reveals no repetition', () => {
+  const swap = createNumberReplacer(new Uint8Array(1))
+  const text = 'Alice é, \\x41 '.repeat(1_000)
+  const other = anonymizeValue(swap, text)
+  expect(other).toMatch(/^(?:[A-Z][a-z]{4} \p{Ll}, \\x[0-7][\dA-F] ){1000}$/u)
+  expect(Buffer.byteLength(other)).toBe(Buffer.byteLength(text))
+  expect(new Set(other.match(/[A-Z][a-z]{4}/g)).size).toBeGreaterThan(990)
+  expect(anonymizeValue(swap, text)).toBe(other)
+  expect(anonymizeValue(swap, `${text.slice(0, -2)}2 `).slice(0, -5)).not.toBe(other.slice(0, -5))
+  expect(other.startsWith(anonymizeValue(swap, 'Alice é'))).toBe(true)
+  expect(anonymizeValue(createNumberReplacer(new Uint8Array([1])), text).slice(-50)).not.toBe(
+    other.slice(-50),
+  )
+})
