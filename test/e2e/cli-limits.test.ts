@@ -4,7 +4,7 @@ import { DuckDBInstance } from '@duckdb/node-api'
 import pg from 'pg'
 import { describe, expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
-import { eventsOf, goldeneye, newPlace, type Place, runFolder, start } from './cli.js'
+import { eventsOf, goldeneye, HEAP_CAP, newPlace, type Place, runFolder, start } from './cli.js'
 import { writeFixedWorkloads } from './fixed-workloads.js'
 import { narrowServer } from './narrow-server.js'
 import { MUTANT, STATED_LIMITS, writeFiles } from './stated-limits.js'
@@ -170,7 +170,6 @@ test('runs on a server with many user tables, and leaves them in place', async (
   expect(rows.map(({ n }) => Number(n))).toEqual([2_000])
 })
 
-const HEAP_CAP = { NODE_OPTIONS: '--max-old-space-size=2048' }
 /** The command is killed when its test ends. */
 const LIMIT_TESTS = { tags: 'slow', timeout: 900_000 }
 const REPORTS = ['events.ndjson', 'goldeneye.log', 'index.html', 'junit.xml', 'report.json']
@@ -178,7 +177,8 @@ const REPORTS = ['events.ndjson', 'goldeneye.log', 'index.html', 'junit.xml', 'r
 describe.each(STATED_LIMITS)('the limit on $name', LIMIT_TESTS, (limit) => {
   async function replay(size: number, subject: string, expected: number) {
     const place = newPlace()
-    const file = writeFiles(place.folder, limit.build(size))
+    const first = writeFiles(place.folder, limit.build(size))
+    const file = limit.input?.(size) ?? first
     const args = ['replay', file, '--subject', subject, '--reduce-budget', '0s', '--timeout', '10m']
     const { code, stdout, stderr } = await start(place, args, HEAP_CAP).ended
     expect(code, stdout + stderr).toBe(expected)

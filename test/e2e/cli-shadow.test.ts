@@ -6,13 +6,22 @@ import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
 import { startPostgres } from '../postgres/server.js'
 import { startServer } from '../unit/targets/lab-server.js'
-import { eventsOf, expectUsageError, goldeneye, newPlace, type Place, start, until } from './cli.js'
+import {
+  eventsOf,
+  expectUsageError,
+  goldeneye,
+  HEAP_CAP,
+  newPlace,
+  type Place,
+  start,
+  until,
+} from './cli.js'
 
 /** Starts `shadow` in front of a server and waits until it accepts connections. */
 async function startShadow(place: Place, server: number, candidate: string, more: string[] = []) {
   const to = `postgres://app@127.0.0.1:${server}/shop`
   const args = ['shadow', '--listen', '127.0.0.1:0', '--to', to, '--subject', candidate]
-  const running = start(place, [...args, ...more])
+  const running = start(place, [...args, ...more], HEAP_CAP)
   const port = await until(
     running,
     () => /connect to 127\.0\.0\.1:(\d+)/.exec(running.printed())?.[1],
@@ -140,6 +149,35 @@ test('does not wait at shutdown for a candidate that is down', async () => {
   expect(stdout).toContain('0 findings')
   expect(stdout).toContain('26 statements, the comparison ended before the candidate reached it')
 })
+
+const LIMIT_BYTES = 64 * 1024 * 1024
+const LARGE = {
+  request: (size: number) => `SELECT repeat('a', 70000) AS v, length('${'a'.repeat(size)}') AS n`,
+  response: (size: number) => `SELECT repeat('a', ${size}) AS v`,
+}
+const CUTS_VALUES = 'lab:nodes=1,mutant=cell-cut-at-64-kib'
+
+test.each([
+  ['request', -1024, 'lab:nodes=1', 0, '0 findings after 1 case, 1 statement (100%'],
+  ['request', -1024, CUTS_VALUES, 1, '1 finding after 1 case'],
+  ['request', 1024, CUTS_VALUES, 3, 'the request is larger than 64 MiB'],
+  ['response', -1024, 'lab:nodes=1', 0, '0 findings after 1 case, 1 statement (100%'],
+  ['response', -1024, CUTS_VALUES, 1, '1 finding after 1 case'],
+  ['response', 1024, CUTS_VALUES, 3, 'its result is larger than 64 MiB'],
+] as const)(
+  'a %s of 64 MiB and %i bytes on %s exits %i',
+  async (what, more, subject, exit, says) => {
+    const { port: today } = await startServer()
+    const flags = ['--reduce-budget', '0s', '--timeout', '10m']
+    const { running, port } = await startShadow(newPlace(), today, subject, flags)
+    const client = await connected(port)
+    expect((await client.query(LARGE[what](LIMIT_BYTES + more))).rowCount).toBe(1)
+    running.kill('SIGINT')
+    const { code, stdout, stderr } = await running.ended
+    expect(stdout, stderr).toContain(says)
+    expect(code, stdout).toBe(exit)
+  },
+)
 
 const MADE_BY_SERVER = `CREATE SEQUENCE numbers;
 CREATE TABLE doc (id UUID PRIMARY KEY DEFAULT gen_random_uuid(), n INT DEFAULT nextval('numbers'), born TIMESTAMPTZ DEFAULT now());

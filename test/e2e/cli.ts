@@ -40,6 +40,9 @@ export interface Running {
   readonly kill: (signal: NodeJS.Signals) => void
 }
 
+/** The environment of a command that works on input at a stated limit. */
+export const HEAP_CAP = { NODE_OPTIONS: '--max-old-space-size=2048' }
+
 /** Starts the compiled command, like `npx --no-install goldeneye`. It is killed when the test ends. */
 export function start(
   place: Place,

@@ -1,8 +1,9 @@
 /** The size limits of docs/reference/formats.md, each with a way to build input of any size. */
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { gzipSync } from 'node:zlib'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { gzipSync, zstdCompressSync } from 'node:zlib'
 import AdmZip from 'adm-zip'
+import { encodeText } from '../../src/cases/blob.js'
 
 const MEGA = 1024 * 1024
 /** Room for the rest of the input. */
@@ -16,6 +17,8 @@ export interface StatedLimit {
   readonly above: number
   /** The files of this size. The first is replayed. */
   readonly build: (size: number) => Files
+  /** What to replay instead of the first file. */
+  readonly input?: (size: number) => string
   /** The exit code above the limit: 2 for a refusal, and 0 or 3 for a gap, depending on its extent. */
   readonly code: 0 | 2 | 3
   readonly says: RegExp
@@ -25,6 +28,7 @@ export interface StatedLimit {
 export const MUTANT = 'cell-cut-at-64-kib'
 const QUERY = "SELECT repeat('a', 70000) AS v"
 const SCRIPT = `${QUERY};\n`
+const CASE_TITLE = '-- goldeneye case 1\n'
 const RECORD = `query T\n${QUERY}\n----\n${'a'.repeat(70_000)}\n\n`
 
 /** Appends comment lines, up to about this length. */
@@ -141,10 +145,81 @@ export const STATED_LIMITS: readonly StatedLimit[] = [
     code: 3,
     says: /more than 20,000 statements and iterations/,
   },
+  {
+    name: 'the expansion of a zstd file',
+    ...around(64 * MEGA),
+    build: (size) => ({
+      'a.sql.zst': zstdCompressSync(SCRIPT + `-- ${'x'.repeat(size / 2)}\n`.repeat(2)),
+    }),
+    code: 2,
+    says: /more than 500 times its size, which is the limit/,
+  },
+  {
+    name: 'the size of a migration folder',
+    ...around(64 * MEGA),
+    build: (size) => ({
+      'migrations/1_a.up.sql': pad('CREATE TABLE t (i INTEGER);\n', size / 2),
+      'migrations/2_b.up.sql': pad(SCRIPT, size / 2),
+    }),
+    input: () => 'migrations',
+    code: 2,
+    says: /more than 64 million characters, which is the limit/,
+  },
+  {
+    name: 'the text of a token',
+    ...around(16 * MEGA),
+    build: () => ({}),
+    input: (size) => encodeText(`${CASE_TITLE}SELECT '${'a'.repeat(size)}' AS v;\n`),
+    code: 2,
+    says: /more than 16 MB of text/,
+  },
+  {
+    name: 'the repeats of a case file',
+    ...around(64 * MEGA),
+    build: (size) => ({
+      'a.case.sql': `${CASE_TITLE}${SCRIPT}SELECT length('\${repeat:${size}:a}');\n`,
+    }),
+    code: 2,
+    says: /values have more than 64 MiB/,
+  },
+  {
+    name: 'the nesting of loops',
+    ...upTo(100),
+    build: (depth) => ({
+      'a.test': `${'loop i 0 1\n\n'.repeat(depth)}${RECORD}${'endloop\n\n'.repeat(depth)}`,
+    }),
+    code: 2,
+    says: /more than 100 loops and files are nested/,
+  },
+  {
+    name: 'the nesting of includes',
+    ...upTo(100),
+    build: (depth) => ({
+      ...Object.fromEntries(
+        listNumbered(depth, (at) => [`f${at}.test`, `include f${at + 1}.test\n`]),
+      ),
+      [`f${depth}.test`]: RECORD,
+    }),
+    code: 2,
+    says: /more than 100 loops and files are nested/,
+  },
+  {
+    name: 'the nesting of JSON',
+    ...upTo(100),
+    build: (depth) => {
+      const note = JSON.parse('['.repeat(depth - 1) + ']'.repeat(depth - 1))
+      return { 'a.jsonl': `${JSON.stringify({ kind: 'sql', connection: 1, sql: QUERY, note })}\n` }
+    },
+    code: 2,
+    says: /nested more than 100 levels/,
+  },
 ]
 
 /** Writes the files, and returns the name of the first. */
 export function writeFiles(folder: string, files: Files): string {
-  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content)
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), content)
+  }
   return Object.keys(files)[0] ?? ''
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { parseShellCommand } from '../../../../src/commands/gate/shell/definition.js'
 import { runShellCommand } from '../../../../src/commands/gate/shell/shell-command.js'
-import { goldeneye, newPlace, type Place, start, until } from '../../../e2e/cli.js'
+import { goldeneye, HEAP_CAP, newPlace, type Place, start, until } from '../../../e2e/cli.js'
 
 const PASSING = '<testsuite name="s"><testcase name="a"/></testsuite>'
 const FAILING = '<testsuite name="s"><testcase name="a"><failure/></testcase></testsuite>'
@@ -72,6 +72,36 @@ test.each([
     conclusion: expect.stringContaining(reason),
   })
 })
+
+const MEGA = 1024 * 1024
+
+function buildJunit(count: number, last: string, bytes = 0): string {
+  const tests = Array.from({ length: count - 1 }, (_, at) => `<testcase name="t${at}"/>`).join('')
+  const start = `<testsuite name="s">${tests}<testcase name="last"><${last}>`
+  const end = `</${last}></testcase></testsuite>`
+  return start.padEnd(bytes - end.length, 'xyz-') + end
+}
+
+test.each([
+  [100_000, 'system-out', 0, 0, '100,000 tests passed'],
+  [100_000, 'failure', 0, 1, '1 test failed'],
+  [100_001, 'system-out', 0, 3, 'has more than 100,000 tests'],
+  [1, 'system-out', 32 * MEGA, 0, '1 test passed'],
+  [1, 'failure', 32 * MEGA, 1, '1 test failed'],
+  [1, 'system-out', 32 * MEGA + 1, 3, 'is larger than 32 MB'],
+])(
+  'a JUnit file with %i tests, a <%s> and %i bytes gives exit code %i',
+  { tags: 'slow' },
+  async (count, last, bytes, exitCode, reason) => {
+    const place = newPlace()
+    writeFileSync(join(place.folder, 'new.xml'), buildJunit(count, last, bytes))
+    const gates = { big: [{ shell: 'cp new.xml junit.xml', junit: 'junit.xml' }] }
+    writeFileSync(join(place.folder, 'goldeneye.config.json'), JSON.stringify({ gates }))
+    const { code, stdout } = await start(place, ['gate', 'big'], HEAP_CAP).ended
+    expect(stdout).toContain(reason)
+    expect(code).toBe(exitCode)
+  },
+)
 
 test('a timeout kills the whole group, even if it ignores SIGTERM', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })

@@ -119,3 +119,24 @@ test('statements are replayed in response order, so that none waits for a lock',
     'UPDATE t SET a = 2',
   ])
 })
+
+test.each([
+  [-1024, true],
+  [1024, false],
+])('a statement of 64 MiB and %i bytes is recorded: %s', { tags: 'slow' }, (more, isRecorded) => {
+  const lines: TraceLine[] = []
+  const log = new TraceLog(
+    (line) => lines.push(line),
+    () => 0,
+  )
+  const recorder = new SessionRecorder(log, log.open({}))
+  const sql = `SELECT '${'a'.repeat(64 * 1024 * 1024 + more)}'`
+  recorder.client(query(sql))
+  recorder.server(pack(done, ready))
+  recorder.closed('the client closed the connection')
+  const trace = JSON.stringify(lines)
+  expect([trace.includes(sql), trace.includes('is longer than 64 MiB')]).toEqual([
+    isRecorded,
+    !isRecorded,
+  ])
+})
