@@ -57,3 +57,18 @@ export function repeatsRecordedOutcome(
     OUTCOME_CHECKS.some((name) => hasFailed(name) && results.get(toId(name))?.failure)
   )
 }
+
+/**
+ * Whether the recording has no outcome for a step whose violation or rejected protocol mode remains,
+ * although the step has one now. The recording then lacks whatever came behind that step.
+ */
+export function wasCutAtHarmlessFault(expectations: Expectations, results: CheckResults): boolean {
+  return results.entries().some(([id, { section, name, failure }]) => {
+    if (!failure || (name !== 'protocol' && name !== 'succeeds')) return false
+    const ids = [section, `${section}.1`].map((one) =>
+      formatCheckId({ section: one, name: 'outcome' }),
+    )
+    const isNew = ids.some((one) => results.has(one)) && !ids.some((one) => expectations.has(one))
+    return isNew && expectations.get(id)?.status === 'fail'
+  })
+}

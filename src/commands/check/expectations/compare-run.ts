@@ -109,6 +109,7 @@ export async function compareRun(
     changes: markUnrecorded(
       markFirstComparisons(changes, recording, run.trial.evidence.plan),
       recording,
+      run.results,
     ),
     unverified: all.length - verified.length,
     nondeterministic: verified.length - changes.length,

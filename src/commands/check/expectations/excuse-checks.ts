@@ -134,7 +134,11 @@ function explainUnchecked(
 export function excuseRecorded(recording: Recording, context: CheckContext): void {
   const { expectations } = recording
   for (const run of listOpenRuns(context)) {
-    const changes = markUnrecorded(compareResults(expectations, run.results), recording)
+    const changes = markUnrecorded(
+      compareResults(expectations, run.results),
+      recording,
+      run.results,
+    )
     excuseChecked({ run, changes }, expectations)
   }
 }

@@ -198,7 +198,7 @@ async function startCase(
 
 /** An unrecorded failure is no change. It is listed with the other accepted failures. */
 function listChangesSince(previous: Recording, results: CheckResults): ListedChange[] {
-  const changes = markUnrecorded(compareResults(previous.expectations, results), previous)
+  const changes = markUnrecorded(compareResults(previous.expectations, results), previous, results)
   return listChanges(
     changes.filter((one) => !isUnrecorded(one)),
     previous.expectations,

@@ -1,6 +1,7 @@
 import { compareWithoutAsking } from '../../../compare/determined/whole-nondeterminism.js'
 import { type Plan, statementAt } from '../../../core/plan.js'
-import { formatCheckId } from './check-result.js'
+import { wasCutAtHarmlessFault } from './broken-responses.js'
+import { type CheckResults, formatCheckId } from './check-result.js'
 import type { Change } from './compare.js'
 import type { Recording } from './expectation.js'
 
@@ -10,9 +11,10 @@ import type { Recording } from './expectation.js'
  */
 export function markUnrecorded(
   changes: readonly Change[],
-  { isOutdated }: Pick<Recording, 'isOutdated'>,
+  { isOutdated, expectations }: Recording,
+  results: CheckResults,
 ): readonly Change[] {
-  if (!isOutdated) return changes
+  if (!isOutdated && !wasCutAtHarmlessFault(expectations, results)) return changes
   return changes.map((one) =>
     one.lacksRecord ? { ...one, kind: 'unrecorded', isBehindFix: undefined } : one,
   )

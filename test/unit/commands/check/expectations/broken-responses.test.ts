@@ -3,7 +3,8 @@ import { wire } from '../../../../../oracles/wire/wire.js'
 import { checkTrial } from '../../../../../src/commands/check/expectations/check-trial.js'
 import { compareResults } from '../../../../../src/commands/check/expectations/compare.js'
 import { recordExpectations } from '../../../../../src/commands/check/expectations/expectation.js'
-import type { Outcome } from '../../../../../src/core/outcome.js'
+import { markUnrecorded } from '../../../../../src/commands/check/expectations/unrecorded.js'
+import { type Outcome, TOLERATED, type Violation } from '../../../../../src/core/outcome.js'
 import { type Mismatch, verdictOf } from '../../../../../src/core/verdict.js'
 import { generic } from '../../../../../src/targets/profile/generic.js'
 import { failed } from '../../../oracles/evidence.js'
@@ -11,7 +12,7 @@ import { checkEvidence, checkStatement, table } from './results.js'
 
 const RIGHT = table([[1, 10]])
 const ERROR = failed('22000', 'bad text')
-const BROKEN: Outcome = { kind: 'violation', what: 'a message', hex: '54' }
+const BROKEN: Violation = { kind: 'violation', what: 'a message', hex: '54' }
 
 /** Checks a statement whose response may also make a second oracle report this kind of mismatch. */
 function check(outcome: Outcome, anomaly?: string) {
@@ -58,4 +59,16 @@ test('an internal error or wrong data in its place is a regression', () => {
   expect(listChanges(internal)).toContain('regression succeeds')
   expect(listChanges(table([[1, 11]]))).toContain('regression value:2')
   expect(listChanges(ERROR, 'value')).toContain('regression value/wrong-value:step-1')
+})
+
+test('a wrong value behind a fault is unrecorded only if the recording ended at that fault', () => {
+  const now = check({ ...table([[1, 11]]), [TOLERATED]: [BROKEN] })
+  const listKinds = (before: Outcome) => {
+    const expectations = recordExpectations([check(before), check(before)])
+    const changes = markUnrecorded(compareResults(expectations, now), { expectations }, now)
+    return changes.filter(({ name }) => name === 'value:2').map(({ kind }) => kind)
+  }
+  expect(listKinds(BROKEN)).toEqual(['unrecorded'])
+  expect(listKinds({ ...RIGHT, [TOLERATED]: [BROKEN] })).toEqual(['regression'])
+  expect(listKinds(ERROR)).toEqual(['regression'])
 })
