@@ -319,7 +319,9 @@ async function executeStep(
       const protocolTest = test && (await session.session.testProtocol?.(test, execution.limits))
       const reply = keepReadableColumns(
         step.statement,
-        await sendInWorkingMode(session, spell(step.statement), execution),
+        await sendInWorkingMode(spell(step.statement), session.status, (one) =>
+          session.send(one, execution),
+        ),
       )
       return protocolTest ? { ...reply, protocolTest } : reply
     }
@@ -409,6 +411,7 @@ class ClientGroups {
     const faults = new NodeFaults(sessions.target.control)
     const nodes = new NodeChecks(sessions, execution)
     const areSpread = await nodes.spreadWriters(specs)
+    const statuses = new Map<string, Reply['status']>()
     const environment: ClientEnvironment = {
       nodes,
       isTimeUp: execution.isTimeUp,
@@ -420,7 +423,13 @@ class ClientGroups {
         watch?.sends?.()
         const ofClient = { ...limits, isConcurrent: true, isNodePaused }
         const invokedNs = nowNs()
-        const reply = (await sessions.get(name)?.session.send(statement, ofClient)) ?? CLOSED
+        const session = sessions.get(name)?.session
+        const reply = await sendInWorkingMode(
+          statement,
+          statuses.get(name) ?? 'I',
+          async (one) => (await session?.send(one, ofClient)) ?? CLOSED,
+        )
+        statuses.set(name, reply.status)
         sessions.recordWrites(name, statement, reply)
         if (connecting.has(name) || faults.hasAny) return reply
         const record = { stepIndex: 0, session: name, invokedNs, completedNs: nowNs(), ...reply }

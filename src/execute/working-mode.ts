@@ -3,30 +3,27 @@ import type { Statement } from '../core/statement.js'
 import { splitStatements } from '../sql/split.js'
 import { controlsTransaction, isRead, statementKind } from '../sql/statement-kind.js'
 import { saysNotSupported } from '../sql/unsupported.js'
-import type { DialectSession } from './dialect-session.js'
-
-type Options = Parameters<DialectSession['send']>[1]
 
 /**
  * Sends a statement. If the server rejects it without any effect, tries plainer protocol modes, so that
  * both sides stay in step. If they are all rejected too, the server lacks the statement and not its mode.
+ * `before` is the session's transaction status.
  */
 export async function sendInWorkingMode(
-  session: DialectSession,
   planned: Statement,
-  options: Options,
+  before: Reply['status'],
+  send: (statement: Statement) => Promise<Reply>,
 ): Promise<Reply> {
-  const before = session.status
   const findCleanRejection = ({ outcomes, status, isUnexecuted }: Reply): Failure | undefined => {
     const [only] = outcomes
     if (outcomes.length > 1 || only?.kind !== 'error' || !saysNotSupported(only)) return undefined
     return status === before && (isUnexecuted || isRepeatable(planned)) ? only : undefined
   }
-  const first = await session.send(planned, options)
+  const first = await send(planned)
   const modeRejection = findCleanRejection(first)
   if (!modeRejection) return first
   for (const plainer of listPlainerModes(planned)) {
-    const reply = await session.send(plainer, options)
+    const reply = await send(plainer)
     if (findCleanRejection(reply)) continue
     // A server that does not report its transactions shows only now that the rejection aborted one.
     const [outcome] = reply.outcomes

@@ -72,7 +72,7 @@ function findFate(evidence: Evidence, steps: readonly number[]): Unit['fate'] {
   const { outcomes = [], status = 'I' } = subject.records[last] ?? {}
   if (!endsTransaction(getSql(plan, last)) || status !== 'I' || ends.at(-1) === 'unclear')
     return 'unclear'
-  const answer = outcomes[0]
+  const [answer] = outcomes
   const isCommitted =
     statementKind(getSql(plan, last)) === 'COMMIT' && isSuccess(answer) && answer.tag !== 'ROLLBACK'
   if (!isCommitted || subject.records[beforeLast]?.status === 'E') return 'undone'
