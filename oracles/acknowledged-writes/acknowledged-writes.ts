@@ -22,7 +22,7 @@ import { checkFinalRows, computeExpectedRows } from './contents.js'
 import { checkCounterOrders, checkCounterTotals } from './counters.js'
 import { checkSchemaChanges } from './schema-changes.js'
 import { buildWriteMismatch } from './write-mismatch.js'
-import { checkWriteResponse, dependsOnStoredRows } from './write-responses.js'
+import { checkWriteResponse, dependsOnStoredRows, listWriteViolations } from './write-responses.js'
 
 export const acknowledgedWrites = defineOracle({
   name: 'acknowledged-writes',
@@ -82,6 +82,7 @@ function listAnomalies(
     ...rows.map(({ mismatch }) => mismatch),
     ...totals,
     ...responses,
+    ...writes.flatMap(listWriteViolations),
     ...(totals.length === 0 ? checkCounterOrders(writes) : []),
     ...reads('own rows')
       .filter((read) => isIntact(read) && !rules.mayLag(read, read.session))

@@ -2,17 +2,15 @@ import {
   type AnsweredWrite,
   describeOutcome,
   describeRow,
+  listViolations,
   type Mismatch,
   type Row,
 } from '../../src/building-blocks.js'
 import { buildWriteMismatch } from './write-mismatch.js'
 
-/** Detects a write that got a different write's count, rows or error. */
-export function checkWriteResponse(write: AnsweredWrite): Mismatch | undefined {
-  const { session, expected, outcome, end } = write
-  if (outcome?.kind === 'violation') {
-    const { what, facts: violation } = outcome
-    return buildWriteMismatch(
+export function listWriteViolations(write: AnsweredWrite): readonly Mismatch[] {
+  return listViolations(write.outcome).map(({ what, facts: violation }) =>
+    buildWriteMismatch(
       'protocol',
       {
         code: 'invalid-write-response',
@@ -20,9 +18,14 @@ export function checkWriteResponse(write: AnsweredWrite): Mismatch | undefined {
         summary: violation?.text ?? what,
       },
       { right: 'a valid answer', found: what, write },
-    )
-  }
-  if (end === 'unknown' || !outcome) return undefined
+    ),
+  )
+}
+
+/** Detects a write that got a different write's count, rows or error. */
+export function checkWriteResponse(write: AnsweredWrite): Mismatch | undefined {
+  const { session, expected, outcome, end } = write
+  if (end === 'unknown' || !outcome || outcome.kind === 'violation') return undefined
   if (end === 'refused' && write.request.rejection === 'declared') return undefined
   const found = outcome.kind === 'error' ? outcome.message : describeOutcome(outcome)
   if (expected.kind === 'violates') {
@@ -49,8 +52,7 @@ export function checkWriteResponse(write: AnsweredWrite): Mismatch | undefined {
 }
 
 /** Whether the right response depends on the session's earlier writes, unlike that of a successful INSERT. */
-export function dependsOnStoredRows({ expected, outcome, end }: AnsweredWrite): boolean {
-  if (outcome?.kind === 'violation') return false
+export function dependsOnStoredRows({ expected, end }: AnsweredWrite): boolean {
   if (expected.kind !== 'changes' || end !== 'done') return true
   return expected.rows.length === 0 || expected.rows.some(({ before }) => before !== null)
 }

@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { FrameReader } from '../../src/wire/server/frame-reader.js'
 import { serializeMessage } from '../../src/wire/server/messages.js'
 import { startServer } from '../unit/targets/lab-server.js'
+import { expectExit, lab, newProject, SMALL } from './check-project.js'
 import { eventsOf, goldeneye, newPlace } from './cli.js'
 import { unrulyServer } from './unruly-server.js'
 
@@ -105,4 +106,24 @@ test('a known missing ReadyForQuery does not hide a missing response', {
   const { code, stdout } = await replay(silent.url)
   expect(stdout).toContain('CRASHES AND HANGS (1)\n✗ The server does not answer SELECT 77')
   expect(code).toBe(1)
+})
+
+test('a wrong value behind a missing BindComplete fails replay and check, and the fix does not', {
+  timeout: 900_000,
+  tags: 'slow',
+}, async () => {
+  const place = newProject(`-- goldeneye case 1
+CREATE TABLE t (d DOUBLE);
+-- @delivery extended
+INSERT INTO t VALUES ('nan');
+SELECT d FROM t;
+`)
+  const both = [...lab('bind-unconfirmed+nan-as-null'), '--reduce-budget', '0']
+  const output = await expectExit(place, ['replay', 'corpus/a.sql', ...both], 1)
+  expect(output).toContain('The server does not answer Bind')
+  expect(output).toContain('WRONG RESULTS (1)')
+  await expectExit(place, ['check', ...SMALL, ...lab('bind-unconfirmed')], 0)
+  await expectExit(place, ['check', ...both], 1)
+  await expectExit(place, ['check', '--update', ...both], 0)
+  await expectExit(place, ['check', ...lab('nan-as-null')], 0)
 })

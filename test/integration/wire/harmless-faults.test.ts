@@ -6,6 +6,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { checkTrial } from '../../../src/commands/check/expectations/check-trial.js'
 import { compareResults, isRegression } from '../../../src/commands/check/expectations/compare.js'
 import { recordExpectations } from '../../../src/commands/check/expectations/expectation.js'
+import type { Profile } from '../../../src/core/profile.js'
 import { listGaps, mismatchesIn } from '../../../src/core/verdict.js'
 import { type Trial, tryPlan } from '../../../src/execute/both-sides/trial.js'
 import type { MutantName } from '../../../src/mutants/mutants.js'
@@ -23,7 +24,7 @@ const two = twoDuckDBs('harmless')
 /** Starts a server that stops with the test. Returns a function that runs a case on it, with or without mutants. */
 async function useServer(react: React = () => undefined) {
   const upstream = parsePgUrl((await useAnsweringRelay(react)).url, { environment: {} })
-  return async (text: string, mutant?: MutantStack): Promise<Trial> => {
+  return async (text: string, mutant?: MutantStack): Promise<Trial & { probed: Profile }> => {
     const proxies = mutant ? await startFaultProxies(upstream, mutant) : undefined
     onTestFinished(() => proxies?.stop())
     const subject = await openPgTarget({
@@ -37,9 +38,10 @@ async function useServer(react: React = () => undefined) {
     const { plan } = parseCase(`-- goldeneye case 1\n${text}`, 'a.sql')
     const sides = { reference: two.reference, subject, profile: generic }
     const settings = { ...two.settings, timeoutMs: 300_000 }
-    return tryPlan(plan, sides, [differential, state, wire], settings).finally(() =>
+    const trial = await tryPlan(plan, sides, [differential, state, wire], settings).finally(() =>
       subject.close(),
     )
+    return { ...trial, probed: subject.profile }
   }
 }
 
@@ -152,10 +154,11 @@ test("a syntax error of the server's own DuckDB is no missing feature", async ()
     if (sql.includes('QUALIFY')) return { sqlstate: '42601', message: 'syntax error at QUALIFY' }
     return sql.includes('RETURNING') ? { sql: sql.replace('RETURNING', 'RETURNIGN') } : undefined
   })
-  const { evidence } = await run(`CREATE TABLE t (i INTEGER);
+  const { evidence, probed } = await run(`CREATE TABLE t (i INTEGER);
 SELECT i FROM t QUALIFY row_number() OVER () = 1;
 INSERT INTO t VALUES (1) RETURNING i;`)
   expect([1, 2].map((at) => findRejection(evidence, at) !== undefined)).toEqual([true, false])
+  expect(probed.capabilities).toContain('returning')
 })
 
 test('a result with an unreadable column must succeed, and its other columns must match', async () => {

@@ -4,7 +4,7 @@ import { checkWriteResponse } from '../../../oracles/acknowledged-writes/write-r
 import { writesIn } from '../../../src/compare/answered-writes.js'
 import type { ClientEvent, ExpectedWrite, Note } from '../../../src/core/client.js'
 import type { History } from '../../../src/core/history.js'
-import type { Cell, Outcome } from '../../../src/core/outcome.js'
+import { type Cell, type Outcome, TOLERATED } from '../../../src/core/outcome.js'
 import type { Profile } from '../../../src/core/profile.js'
 import { statement } from '../../../src/core/statement.js'
 import { mismatchesIn } from '../../../src/core/verdict.js'
@@ -83,6 +83,13 @@ test('each acknowledged write must be stored exactly once', () => {
   expect(end(['1', '7'], ['2', '1'])).toMatch(/^stray-commit/)
   expect(end(['1', '7', 'plain'])).toBe('agree')
   expect(end(['1', '7', 'keyed'])).toMatch(/^stray-commit.*wrong table.*\nlost-commit/)
+})
+
+test('a harmless protocol fault is reported, and hides no lost write', () => {
+  const faulty: Outcome = { ...ONE, [TOLERATED]: [{ kind: 'violation', what: 'fault', hex: '' }] }
+  const write = writes('a', change('1', null, '5'), faulty, [1, 2])
+  expect(judge(write, reads('all rows', rows(['1', '5'])))).toBe('protocol: fault')
+  expect(judge(write, reads('all rows', rows()))).toMatch(/^lost-commit.*\nprotocol: fault$/)
 })
 
 test('a read with fewer rows than the server counts does not prove a lost write', () => {
