@@ -4,6 +4,7 @@ import { volatileCall } from '../../../compare/determined/volatile.js'
 import { isWithin } from '../../../core/excuse.js'
 import { hasFaultSteps } from '../../../core/fault-step.js'
 import { statementsOf } from '../../../core/plan.js'
+import { judgeWithOracles } from '../../../execute/both-sides/trial.js'
 import { rerun } from '../../../triage/confirm/reruns.js'
 import {
   type CheckResult,
@@ -17,7 +18,7 @@ import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { replaceSteps, runEdited, startEditing } from './edited-plan.js'
 import type { ExpectedCase } from './expected-case.js'
-import { type CheckContext, rerunReference } from './run-checks.js'
+import { type CheckContext, rerunReference, toCheckedRun } from './run-checks.js'
 import { isTimingFault } from './timing.js'
 
 /** The intermittent bug may strike another step of the rerun, which is then left out too. */
@@ -53,22 +54,41 @@ export async function markDisturbedSteps(
     return writes.some(isEarlier) && isWithin(damage, { stepIndex, objects })
   }
   const candidates = verdict.changes.filter(mayFollow)
-  const omitted = new Set<number>()
   const gone = new Map<Change, string>()
+  /** Returns the regressions among these results. */
+  const clear = (
+    among: readonly Change[],
+    results: CheckResults,
+    because: string,
+  ): readonly Change[] => {
+    const regressed = compareResults(expected.expectations, results).filter(isRegression)
+    const ids = new Set(regressed.map(formatCheckId))
+    const executed = new Set([...results.values()].map(({ section }) => section))
+    for (const one of among)
+      if (executed.has(one.section) && !ids.has(formatCheckId(one))) gone.getOrInsert(one, because)
+    return regressed
+  }
+  // The reference predicts what failed writes leave behind, however often the bug would strike again.
+  const ofData = candidates.filter(({ result }) => hasWrongData(result?.failure))
+  const reference = ofData.length > 0 && evidence.reference.asAnswered?.run
+  if (reference) {
+    const trial = judgeWithOracles({ ...evidence, reference }, context.sides, context.oracles)
+    clear(
+      ofData,
+      toCheckedRun(trial, context).results,
+      "it is what the server's earlier answers promise",
+    )
+  }
+  const omitted = new Set<number>()
   let found = causes
   const runWithout = async (): Promise<boolean> => {
     for (const one of found) omitted.add(locate(one))
     const edited = replaceSteps(startEditing(plan), (step, at) => (omitted.has(at) ? [] : [step]))
     const { asRecorded } = await runEdited(edited, context)
-    const regressed = compareResults(expected.expectations, asRecorded).filter(isRegression)
-    const ids = new Set(regressed.map(formatCheckId))
-    const executed = new Set([...asRecorded.values()].map(({ section }) => section))
-    const numbers = [...omitted].map((at) => at + 1).join(', ')
-    for (const one of candidates)
-      if (executed.has(one.section) && !ids.has(formatCheckId(one)))
-        gone.getOrInsert(one, `it is gone without step ${numbers}, which fails at times`)
     found = listIntermittent(asRecorded, expected)
-    return regressed.some(({ result }) => isFatal(result?.failure))
+    const numbers = [...omitted].map((at) => at + 1).join(', ')
+    const because = `it is gone without step ${numbers}, which fails at times`
+    return clear(candidates, asRecorded, because).some(({ result }) => isFatal(result?.failure))
   }
   const fatal = await rerun(runWithout, {
     runsMax: EDITED_RUNS_MAX,

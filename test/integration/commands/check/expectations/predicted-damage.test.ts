@@ -93,6 +93,23 @@ describe('wrong data that does not recur', () => {
     expect(changes).toContain('regression step 8 value:2')
   })
 
+  test('is flaky if failed writes predict it, although every rerun has another one', {
+    tags: 'slow',
+  }, async () => {
+    const writes = [1, 2, 3, 4, 5, 6].map((at) => `UPDATE acct SET bal = bal + ${2 ** at};`)
+    const plan = parse(ACCOUNTS, ...writes, READ)
+    const failing = (isSelected: (count: number) => boolean) =>
+      replacing('bal = bal +', REJECT, { isDue: atCalls(isSelected) })
+    const old = () => failing((count) => [7, 14, 21].includes(count))
+    // The first run, and each of the three that leave out the steps that have failed.
+    const now = () => failing((count) => [4, 7, 12, 16].includes(count))
+    expect((await recordAndCheck(two, plan, [old(), now()])).fails).toBe(false)
+    const lost = replacing('+ 64', 'UPDATE acct SET bal = bal', { inner: now() })
+    expect((await recordAndCheck(two, plan, [old(), lost])).changes).toContain(
+      'regression step 9 value:2',
+    )
+  })
+
   test('is flaky beside reads that are wrong at random only in their table', {
     tags: 'slow',
   }, async () => {
