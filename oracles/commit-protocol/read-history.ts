@@ -90,6 +90,9 @@ class Reader {
 
   step(statement: Statement, record: StepRecord): void {
     const { session, stepIndex, status } = record
+    // The client has no other mode to fall back to.
+    if (record.modeRejection && isCatalogCopy(statement))
+      this.copies.push({ stepIndex, failure: record.modeRejection })
     const warning = warningOfLoss(record)
     const texts = statement.delivery === 'copy' ? [] : splitStatements(statement.sql)
     const isBatch = texts.length > 1 && !this.open.has(session)

@@ -66,7 +66,7 @@ export function compareAnswers(
     const due = left ?? (right && isTimeout(right) ? expected.at(-1) : undefined)
     const compared = assertOutcomes(due, right, { ...rules, comparison })
     const ofCursor = (answer === 0 && rules.ofCursors.get(stepIndex)) || []
-    const assertions = addModeRejection(compared.assertions, due, rejection)
+    const assertions = addModeRejection(compared.assertions, due, { ...rules, rejection })
       .concat(ofCursor)
       .map((one) => ({
         ...one,

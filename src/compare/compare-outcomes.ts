@@ -60,10 +60,12 @@ export function assertOutcomes(
 export function addModeRejection(
   assertions: readonly Assertion<Difference>[],
   reference: Outcome | undefined,
-  rejection: Failure | undefined,
+  { rejection, profile }: { readonly rejection?: Failure; readonly profile: RowRules['profile'] },
 ): readonly Assertion<Difference>[] {
   if (!rejection) return assertions
-  const verdict = { kind: 'undecided', reason: 'unsupported', because: rejection.message } as const
+  const verdict: OutcomeVerdict = profile.isComplete
+    ? compareOutcomeKinds(reference, rejection)
+    : { kind: 'undecided', reason: 'unsupported', because: rejection.message }
   const failed = assertKinds(reference, rejection, verdict).find(({ failures }) => failures[0])
   const own = assertions.find(({ name }) => name === failed?.name)
   return !failed || own?.failures[0]

@@ -1,5 +1,6 @@
 import { describeOutcome } from '../../compare/describe.js'
 import { clipLine } from '../../core/clip.js'
+import { asPlanned } from '../../core/history.js'
 import { type Plan, statementsOf } from '../../core/plan.js'
 import { mismatchesIn, type Oracle } from '../../core/verdict.js'
 import { tryPlan } from '../../execute/both-sides/trial.js'
@@ -81,7 +82,7 @@ async function probeDriver(
   { sides, oracle, settings }: DriversProbe,
 ): Promise<Omit<DriverResult, 'driver'>> {
   const { evidence } = await tryPlan(plan, sides, [], settings)
-  const [right, answers] = [evidence.reference.records, evidence.subject.records]
+  const [right, answers] = [evidence.reference.records, evidence.subject.records.map(asPlanned)]
   const records = answers.map((one) => maskPartsDriverIgnores(one, right, habits))
   const read = { ...evidence, subject: { ...evidence.subject, records } }
   const mismatches = mismatchesIn(oracle.judge(read, sides.profile))
