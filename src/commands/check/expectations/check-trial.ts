@@ -136,10 +136,19 @@ function formatStepSection({ stepIndex = 0, answer }: Assertion<Mismatch>): stri
 function toAnomaly(mismatch: Mismatch, { concurrent }: Evidence): Assertion<Mismatch> {
   const { stepIndex, code, subject } = mismatch
   const step = !concurrent && stepIndex !== undefined ? `:step-${stepIndex + 1}` : ''
-  const type = escapeWord(getAnomalyName(mismatch)).replaceAll(':', '/')
+  const type = escapeWord(nameAnomaly(mismatch)).replaceAll(':', '/')
   // No other check compares the rows of a catalog query, so the wrong ones are recorded here.
   const observed = code === 'wrong-introspection' ? subject : undefined
   return { name: `${mismatch.mismatch}/${type}${step}`, failures: [mismatch], stepIndex, observed }
+}
+
+/** No step identifies the error of a concurrent client, so its class does. A recorded one excuses no other class. */
+function nameAnomaly(mismatch: Mismatch): string {
+  const { code, stepIndex, facts } = mismatch
+  const error = facts?.outcomes?.actual
+  const isOfClient = code === 'unexpected-error' && stepIndex === undefined && !facts?.variant
+  const name = getAnomalyName(mismatch)
+  return isOfClient && error?.kind === 'error' ? `${name}:${error.errorClass}` : name
 }
 
 /** For these kinds, one code covers failures as different as a rounded number and a lost one. */
@@ -159,5 +168,5 @@ function nameSymptom(
 ): string {
   const isSubdivided = evidence && !evidence.concurrent && SUBDIVIDED_KINDS.has(mismatch.mismatch)
   const how = isSubdivided ? [buildDifferencePattern(evidence, mismatch, types).how] : []
-  return [getAnomalyName(mismatch), ...how].map((part) => part.match(/\w+/g)?.join('-')).join('/')
+  return [nameAnomaly(mismatch), ...how].map((part) => part.match(/\w+/g)?.join('-')).join('/')
 }
