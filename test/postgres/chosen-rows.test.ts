@@ -38,6 +38,12 @@ COMMIT; SELECT sum(bal) AS total FROM acct; SELECT * FROM acct;`,
     expect(await useProject().replay(`${ACCOUNTS}${sql}`, 0)).toContain('0 findings')
   })
 
+  test('may choose its rows in a workload', async () => {
+    const project = useProject()
+    const text = `${ACCOUNTS}DELETE FROM acct WHERE id IN (SELECT id FROM acct LIMIT 2); SELECT * FROM acct;`
+    await project.run(`run --cases 1 ${project.addFixedWorkload(text)}`, 0)
+  })
+
   test('is not accused if its choice cannot be verified', async () => {
     const text = `${ACCOUNTS}ALTER TABLE acct ADD n SERIAL; SELECT * FROM acct;`
     expect(await useProject().replay(text, 3)).toContain('may choose its rows')
