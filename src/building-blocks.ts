@@ -282,6 +282,11 @@ export * from './core/workload.js'
 
 /** @internal Reading SQL, types and values. */
 
+export {
+  type ClientFailure,
+  describeUnexpectedFailure,
+  listClientFailures,
+} from './compare/client-failures.js'
 export { isTagOfOtherCommand } from './compare/tags.js'
 export { type Fault, NODE_FAULTS } from './core/fault-kinds.js'
 export { isRepeatable, STEP_SCENARIOS } from './core/fault-scenarios.js'

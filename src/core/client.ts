@@ -1,3 +1,4 @@
+import type { Expected } from './expected-failure.js'
 import type { Damage, Guarantees, NodeAction, VersionChange, WaitLimit } from './node-control.js'
 import type { Outcome, Reply } from './outcome.js'
 import type { NodeState } from './state.js'
@@ -8,7 +9,8 @@ import type { Statement } from './statement.js'
  * `close` and `note`.
  */
 export type Request =
-  | { readonly kind: 'send'; readonly statement: Statement }
+  /** `expects` adds to the failures that the program declares. */
+  | { readonly kind: 'send'; readonly statement: Statement; readonly expects?: Expected }
   | { readonly kind: 'wait'; readonly ms: number }
   /** Closes the connection and opens a new one to the same node. */
   | { readonly kind: 'reopen' }
@@ -236,6 +238,8 @@ export interface ClientStatement extends Reply {
   /** The node that the session was connected to, if known. */
   readonly node?: string
   readonly statement: Statement
+  /** The failures that the request and its program have declared. */
+  readonly expects?: Expected
   readonly invokedNs: bigint
   readonly completedNs: bigint
 }
@@ -301,6 +305,8 @@ export interface Program {
    * themselves.
    */
   readonly connects?: true
+  /** The failures that any of its statements may get, besides conflicts and unsupported features. Any other one is a finding. */
+  readonly expects?: Expected
   /** An argument that lists names, separated by spaces, and all of those names. Reduction keeps at least one. */
   readonly reducible?: { readonly argument: string; readonly names: readonly string[] }
   /** Throws UsageError for invalid arguments. */

@@ -1,6 +1,3 @@
-import type { Failure } from './outcome.js'
-import type { Statement } from './statement.js'
-
 /** PostgreSQL's syntax that a server may add to DuckDB. Standalone DuckDB gets a translation. */
 export const SYNTAX_CAPABILITIES = ['cursors', 'several-alter-actions', 'write-in-with'] as const
 
@@ -118,12 +115,6 @@ export interface Refused {
   readonly because: string
 }
 
-/** Statements of the startup probe. The last one kept failing with an error that does not mean "unsupported". */
-export interface FailedProbe {
-  readonly statements: readonly Statement[]
-  readonly error: Failure
-}
-
 /** What a kind of target supports, and how it deviates from DuckDB. */
 export interface Profile {
   readonly name: string
@@ -149,9 +140,6 @@ export interface Profile {
   readonly missingCatalog?: readonly string[]
   /** `extended`: the target fails statements without a result as simple queries, so they use the extended protocol. */
   readonly commands?: 'extended'
-  /** The error that the server returned for CREATE SCHEMA, although it created the schema. */
-  readonly falseSchemaError?: Failure
-  readonly failedProbes?: readonly FailedProbe[]
   /** The parameters that the server reported at the first login. */
   readonly reported?: ReadonlyMap<string, string>
   /** Set if `capabilities` is complete. Any other rejection is then a finding instead of being ignored. */

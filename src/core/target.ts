@@ -1,3 +1,4 @@
+import type { Expected } from './expected-failure.js'
 import type { LakeRead } from './lake-audit.js'
 import type { NodeAction, NodeControl } from './node-control.js'
 import { explainForbiddenAction } from './node-control.js'
@@ -55,6 +56,8 @@ export interface Limits {
   readonly isNodePaused?: () => boolean
   /** For a paged read: a response with more rows is endless, so no further page is requested. */
   readonly rowsMax?: number
+  /** For a statement that no oracle judges: the failures that it expects, and the statements that reproduce it. */
+  readonly declared?: { readonly expects: Expected; readonly statements?: readonly Statement[] }
   /** A session on a server awaits its response through this, so that the run can do other work meanwhile. */
   readonly awaitResponse?: <T>(response: Promise<T>, wait: ResponseWait) => Promise<T>
 }

@@ -146,7 +146,7 @@ class ClientRunner {
     }
     switch (request.kind) {
       case 'send':
-        return this.send(request.statement)
+        return this.send(request)
       case 'wait':
         await this.wait(request.ms)
         return EMPTY_REPLY
@@ -322,8 +322,10 @@ class ClientRunner {
     return { outcomes: [result.outcome], status: undefined }
   }
 
-  private async send(statement: Statement): Promise<Reply> {
-    const { place, events, progress, gate } = this.around
+  private async send({ statement, ...own }: Extract<Request, { kind: 'send' }>): Promise<Reply> {
+    const { place, events, progress, gate, specs } = this.around
+    const program = place.programs.get(specs[this.number]?.program ?? '')
+    const expects = own.expects ? [...own.expects, ...(program?.expects ?? [])] : program?.expects
     const { session } = this
     await this.passGate()
     const wasInUpgrade = place.faults.isInRollingUpgrade
@@ -338,7 +340,7 @@ class ClientRunner {
     this.trackResponsiveness(reply.outcomes.at(-1))
     const completedNs = place.nowNs()
     const times = { invokedNs, completedNs }
-    events.push({ kind: 'statement', session, node, statement, ...times, ...reply })
+    events.push({ kind: 'statement', session, node, statement, expects, ...times, ...reply })
     this.isUntold = isInUnreportedTransaction(this.isUntold, statement.sql, reply)
     if (!this.isUntold && (reply.status ?? 'I') === 'I') gate.busy.delete(session)
     return this.isUntold ? { ...reply, status: 'T' } : reply

@@ -41,6 +41,7 @@ export interface ProgramDefinition<Args> {
   readonly name: string
   readonly summary: string
   readonly connects?: true
+  readonly expects?: Program['expects']
   readonly reducible?: Program['reducible']
   /** Checks the arguments and returns them typed. Throws UsageError if they are invalid. */
   readonly read: (args: unknown) => Args
@@ -48,9 +49,16 @@ export interface ProgramDefinition<Args> {
 }
 
 export function defineProgram<Args>(definition: ProgramDefinition<Args>): Program {
-  const { name, summary, connects, reducible, read, start } = definition
+  const { name, summary, connects, expects, reducible, read, start } = definition
   assert(NAME.test(name), `program name "${name}" must match ${NAME}`)
-  return { name, summary, connects, reducible, start: (call) => start(read(call.args), call) }
+  return {
+    name,
+    summary,
+    connects,
+    expects,
+    reducible,
+    start: (call) => start(read(call.args), call),
+  }
 }
 
 /** Reads a program's arguments. Throws UsageError if one is missing, invalid or unknown. */

@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { WireMessage } from '../wire/server/frame-reader.js'
 import {
   buildCommandComplete,
+  buildErrorResponse,
   buildReadyForQuery,
   getResponseShapeKey,
   isError,
@@ -25,6 +26,12 @@ interface Group {
 const GROUP_MS = 5
 /** One in this many of a session's writes goes wrong. It is prime, so that every kind of write gets hit. */
 const WRONG_EVERY = 7
+
+const DISK_ERROR = {
+  severity: 'ERROR',
+  sqlstate: '58030',
+  message: 'IO Error: Could not write file',
+} as const
 
 /** Mutants that affect small concurrent writes. */
 export const BURSTS = {
@@ -77,6 +84,12 @@ export const BURSTS = {
   'write-lost': writeMutant(
     'a write outside of a transaction is occasionally acknowledged but lost',
     () => (request, connection) => executeAndMaybeUndo(request, connection, () => true),
+    WRONG_EVERY,
+  ),
+  'write-fails': writeMutant(
+    'a write outside of a transaction occasionally fails with an I/O error',
+    () =>
+      async (_, { status }) => [buildErrorResponse(DISK_ERROR), buildReadyForQuery(status)],
     WRONG_EVERY,
   ),
   'write-done-twice': writeMutant(

@@ -5,13 +5,13 @@ import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { CorpusContext } from '../generate/corpus/mutate.js'
 import type { RetryPolicy } from '../targets/retry-until-back.js'
 import type { Investigation } from '../triage/confirm/investigation.js'
-import type { OwnLosses } from '../triage/confirm/lost-connection.js'
 import type { KnownDifferences } from '../triage/excuse/known/known-differences.js'
 import type { createBaselineStateMatcher } from './baseline-state.js'
 import type { CaseJudge } from './case-judge.js'
 import type { CaseSaver } from './guidance/case-saver.js'
 import type { Learned } from './guidance/learned.js'
 import type { Workers } from './loop/workers.js'
+import type { OwnFailures } from './own-failures.js'
 import type { Refusals } from './refusals/refusals.js'
 import type { RunProgress } from './run-progress.js'
 import type { Budget, Shard } from './schedule.js'
@@ -65,5 +65,5 @@ export interface CampaignSettings extends Investigation {
    * goldeneye's own statements that got no response from the subject, including any from before the
    * campaign.
    */
-  readonly own?: OwnLosses
+  readonly own?: OwnFailures
 }

@@ -224,7 +224,8 @@ class Campaign {
       options,
       startedMs,
     })
-    if (!this.caseJudge) own?.listen((lost) => this.findings.lost(lost))
+    if (own) own.known = this.known
+    if (own && !this.caseJudge) own.onLost = (lost) => this.findings.lost(lost)
   }
 
   async run(): Promise<RunEnd> {
@@ -236,7 +237,7 @@ class Campaign {
         this.caseLog.announceBasics(this.agenda.waitingBasics)
         return reportStartupFaults(
           { sides: this.sides, findings, options, emit: this.emit },
-          !this.caseJudge,
+          this.caseJudge !== undefined,
         )
       },
       run: (one, executed) => this.runCase(one, executed === WAITING ? undefined : executed),

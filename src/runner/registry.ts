@@ -1,6 +1,7 @@
 import { acknowledgedWrites } from '../../oracles/acknowledged-writes/acknowledged-writes.js'
 import { catalogConvergence } from '../../oracles/catalog-convergence/catalog-convergence.js'
 import { catalogInvariants } from '../../oracles/catalog-invariants/catalog-invariants.js'
+import { clientErrors } from '../../oracles/client-errors/client-errors.js'
 import { commitOrder } from '../../oracles/commit-order/commit-order.js'
 import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js'
 import { constants } from '../../oracles/constants/constants.js'
@@ -120,6 +121,7 @@ export const ORACLES: readonly Oracle[] = [
   prunedReads,
   wire,
   defaultSchema,
+  clientErrors,
 ]
 
 /** The built-in workloads plus those in the user's config file. Throws UsageError on a duplicate name. */

@@ -1,15 +1,17 @@
 import { isTimeout } from '../core/outcome.js'
-import { statementAt } from '../core/plan.js'
+import { planOfStatements, statementAt } from '../core/plan.js'
+import { statement } from '../core/statement.js'
 import type { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import { unanswered } from '../execute/both-sides/unanswered.js'
 import type { LostConnection } from '../execute/execute.js'
 import { PROBE_WORKLOAD } from '../report/case-tables.js'
 import type { EventBody } from '../report/events.js'
+import { isAbsent } from '../targets/absent.js'
 import type { Findings } from '../triage/findings.js'
 import type { CampaignSettings } from './campaign-settings.js'
+import { runCase } from './cases/run-case.js'
 import { buildCaseFinishedEvent } from './events/case-events.js'
-import { reportProbeFaults } from './probe-faults.js'
 
 interface StartupContext {
   readonly sides: Sides & { readonly subject: ReconnectingTarget }
@@ -18,27 +20,37 @@ interface StartupContext {
   readonly emit: (event: EventBody) => void
 }
 
-/** Reports the crashes before the first case, and with `includesProbe` also the faults that the startup probe met. */
+/** Shows the bug that `Profile.commands` avoids. No workaround changes a driver's statement. */
+export const SIMPLE_COMMAND = planOfStatements([
+  statement('CREATE TABLE t (i INTEGER)', { wire: { client: 'node-postgres' } }),
+])
+
+/** Hands the failures before the first case to triage, which confirms and reduces them. Without a baseline, it also tests what a workaround avoids. */
 export async function reportStartupFaults(
   context: StartupContext,
-  includesProbe: boolean,
+  hasBaseline: boolean,
 ): Promise<void> {
   const { sides, findings, options, emit } = context
   const { own, seed, nowMs, oracles, stop: signal } = options
-  const early = own?.early ?? []
-  for (const [index, lost] of early.entries()) await reportEarlyCrash(index, lost, context)
-  if (!includesProbe) return
-  const first = { workload: PROBE_WORKLOAD, seed: seed.toString(), index: early.length }
+  // Only a case with a schema drops what a rerun may create.
+  const mayRerun = !hasBaseline && sides.profile.capabilities.has('schemas')
+  for (const { index, lost, outcome, isLasting, phase } of own?.all ?? [])
+    if (phase === 'startup' && (outcome.kind === 'unknown' || (mayRerun && isLasting)))
+      await reportEarlyFailure(index, lost, context)
+  if (!mayRerun || !sides.profile.commands || isAbsent(sides.reference.facts)) return
+  const id = { workload: PROBE_WORKLOAD, seed: seed.toString(), index: own?.reserveIndex() ?? 0 }
+  const startedMs = nowMs()
+  findings.begin(id)
   const on = { sides, oracles, signal, settings: findings.settings }
-  let startedMs = nowMs()
-  for await (const [id, trial] of reportProbeFaults(first, findings, on)) {
-    emit(buildCaseFinishedEvent(id, trial, { elapsedMs: nowMs() - startedMs, newFeatures: [] }))
-    startedMs = nowMs()
-  }
+  const { trial } = await findings.consider(
+    await runCase({ header: {}, plan: SIMPLE_COMMAND }, on),
+    id,
+  )
+  emit(buildCaseFinishedEvent(id, trial, { elapsedMs: nowMs() - startedMs, newFeatures: [] }))
 }
 
-/** Reports a statement that crashed the subject before the first case as a separate case. */
-async function reportEarlyCrash(
+/** Reports a statement that has failed before the first case as a separate case. */
+async function reportEarlyFailure(
   index: number,
   lost: LostConnection,
   { sides, findings, options, emit }: StartupContext,

@@ -17,6 +17,9 @@ export type Reaction =
   | 'close after executing'
   | undefined
 
+/** Passed to `React` for a startup message. */
+export const LOGIN = '<login>'
+
 export type React = (
   sql: string,
   isSimple: boolean,
@@ -24,11 +27,13 @@ export type React = (
 ) => Reaction | Promise<Reaction>
 
 /** Starts a healthy server behind a relay that answers some statements itself. Both stop when the test ends. */
-export async function useAnsweringRelay(react: React) {
+export async function useAnsweringRelay(react: React, { answersLogins = false } = {}) {
   const server = await startSabotagingServer({ intercept: ({ execute }) => execute() })
   const address = new URL(server.url)
   const port = Number(address.port)
-  const relay = createServer({ noDelay: true }, (client) => serve(client, port, react))
+  const relay = createServer({ noDelay: true }, (client) =>
+    serve(client, port, react, answersLogins),
+  )
   await once(relay.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(async () => {
     relay.close()
@@ -38,7 +43,7 @@ export async function useAnsweringRelay(react: React) {
   return { url: address.href, directHost: `127.0.0.1:${port}` }
 }
 
-function serve(client: Socket, port: number, react: React): void {
+function serve(client: Socket, port: number, react: React, answersLogins: boolean): void {
   const server = connect({ port, host: '127.0.0.1', noDelay: true })
   let status: TransactionStatus = 'I'
   let [skipsToSync, closesAtResponse] = [false, false]
@@ -53,6 +58,10 @@ function serve(client: Socket, port: number, react: React): void {
   const ready = () => client.write(serializeMessage(buildReadyForQuery(status)))
   readMessages(client, async (message) => {
     const type = message.toString('latin1', 0, 1)
+    const login = answersLogins && type === '\0' && (await react(LOGIN, true, false))
+    if (login === 'close') return client.destroy()
+    if (typeof login === 'object' && 'sqlstate' in login)
+      return client.end(serializeMessage(buildErrorResponse({ severity: 'FATAL', ...login })))
     if (skipsToSync) {
       skipsToSync = type !== 'S'
       return type === 'S' && ready()

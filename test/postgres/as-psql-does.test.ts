@@ -23,7 +23,7 @@ const PASSWORD = 'a+b %c:d\\e'
 /** A high SCRAM iteration count. The default is 4096, and some clients enforce a maximum. */
 const ITERATIONS = 150_000
 
-const LIMITS = { timeoutMs: 20_000, cancelGraceMs: 1000 }
+const LIMITS = { timeoutMs: 20_000, cancelGraceMs: 1000, expects: [] }
 
 interface Way {
   /** Placeholders such as `{port}` and `{home}` are filled in once the server is running. */

@@ -148,7 +148,7 @@ if (found.kind === 'none') {
       const link = await PgLink.open(endpoint)
       onTestFinished(() => link.close())
       const question = 'SHOW transaction_read_only'
-      const limits = { timeoutMs: 20_000, cancelGraceMs: 1000 }
+      const limits = { timeoutMs: 20_000, cancelGraceMs: 1000, expects: [] }
       expect(await link.query(question, limits)).toMatchObject({ rows: [[isReadOnly]] })
       if (psql) expect(psql.answer(url, question)).toBe(isReadOnly)
     })

@@ -16,7 +16,7 @@ import {
 import { postgres } from '../../src/targets/profile/postgres.js'
 import { OWN_SERVER } from './session.js'
 
-const LIMITS = { timeoutMs: 30_000, cancelGraceMs: 1000 }
+const LIMITS = { timeoutMs: 30_000, cancelGraceMs: 1000, expects: [] }
 
 /** Queries a node on a dedicated connection. */
 async function ask(settings: ConnectionSettings, sql: string): Promise<string> {

@@ -31,7 +31,11 @@ if (programs.kind === 'none')
 async function query(settings: ConnectionSettings, sql: string): Promise<string> {
   const link = await PgLink.open(settings)
   try {
-    return getFirstCell(await link.query(sql, { timeoutMs: 60_000, cancelGraceMs: 1000 })) ?? ''
+    return (
+      getFirstCell(
+        await link.query(sql, { timeoutMs: 60_000, cancelGraceMs: 1000, expects: [] }),
+      ) ?? ''
+    )
   } finally {
     await link.close()
   }

@@ -70,6 +70,8 @@ const NUMBERS_PER_WRITER = 1_000_000
 export const ducklakeWriter = defineProgram({
   name: 'ducklake-writer',
   summary: 'Commits one operation at a time and retries on conflicts, like a DuckLake client.',
+  // The reference replays each attempt, and commit-protocol judges its races.
+  expects: ['rejection'],
   read: (args) => readArguments('ducklake-writer', args, DEFAULTS),
   start: runLakeWriter,
 })

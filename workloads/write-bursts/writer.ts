@@ -193,6 +193,8 @@ export const burstWriter = defineProgram({
   summary: 'Writes its own rows and shared counters as fast as the server responds.',
   connects: true,
   reducible: { argument: 'kinds', names: KINDS },
+  // The oracle acknowledged-writes knows which writes violate a constraint.
+  expects: ['constraint'],
   read: (given): WriterArgs => {
     const args = readArguments('burst-writer', given, DEFAULTS)
     return { ...args, kinds: parseNameList(args.kinds, KINDS) }

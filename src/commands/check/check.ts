@@ -17,7 +17,6 @@ import { type OpenedSides, openSides } from '../../runner/open-targets/sides.js'
 import { listAllOracles, mayCancel } from '../../runner/registry.js'
 import { filterSupportedOracles } from '../../runner/supported.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
-
 import type { CheckJob } from './check-job.js'
 import {
   type CheckFlags,
@@ -28,6 +27,7 @@ import {
 import type { CheckContext } from './expectations/run-checks.js'
 import { assertSuiteFolder } from './expectations/suite/suite-folder.js'
 import { completeStagedSuite, lockSuite } from './expectations/suite/suite-lock.js'
+import { followOwnFailures } from './own-failures.js'
 import { prepareUpdate } from './update-suite.js'
 import { prepareVerification } from './verify-suite.js'
 
@@ -80,6 +80,7 @@ async function executeCheck(given: CheckFlags): Promise<RunOutcome> {
 
 async function runJob(job: CheckJob, request: CheckRequest, run: OpenRun): Promise<RunEnd> {
   const { opened, record, signal } = run
+  const onRecorded = followOwnFailures(run, request)
   let loginRetries = 0
   const onLoginRetry = (): void => {
     loginRetries += 1
@@ -107,6 +108,7 @@ async function runJob(job: CheckJob, request: CheckRequest, run: OpenRun): Promi
       { ...context, onLoginRetry, ...(!hasClients && { openLake }) },
       { emit: record.emit, secrets: opened.secrets },
     )
+    onRecorded()
   } catch (error) {
     if (error instanceof TargetLost && !signal.aborted && subject.gone && !request.flags.update)
       record.emit({ type: 'subject-died', reason: error.reason })

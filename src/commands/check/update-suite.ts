@@ -9,11 +9,11 @@ import type { WorkloadContext } from '../../core/workload.js'
 import { dropUselessLists } from '../../generate/combinations/sequence.js'
 import { buildNote } from '../../report/note.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
-import { listProbeFaultPlans } from '../../runner/probe-faults.js'
 import { allowsExtremeSizes } from '../../runner/registry.js'
 import { findMissingCapability } from '../../runner/required-capabilities.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { probeSharedSql } from '../../runner/shared-sql.js'
+import { SIMPLE_COMMAND } from '../../runner/startup-faults.js'
 import { describeMissingWorkload, filterSupportedOracles } from '../../runner/supported.js'
 import { isAbsent } from '../../targets/absent.js'
 import { isProfilePath } from '../../targets/profile/profile-file.js'
@@ -132,6 +132,7 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
               acceptsDivergence,
               faults,
               unsupported,
+              ownFailures: manifest?.ownFailures ?? [],
             },
             kept: { ...untouched, ...Object.fromEntries(unrequested) },
             profileText,
@@ -240,9 +241,9 @@ async function selectGenerated(
   const hasSmoke = flags.workload?.includes(SMOKE) ?? true
   const smoke = nameSmokeCases(!hasSmoke ? [] : buildSmokeChecks(has), seed)
   // A stored case loses no step, even if its error looks like a missing feature.
-  const avoided = nameSmokeCases(listProbeFaultPlans(profile), seed).map((one, at) => ({
+  const avoided = nameSmokeCases(profile.commands ? [SIMPLE_COMMAND] : [], seed).map((one, at) => ({
     ...one,
-    name: profile.commands && at === 0 ? 'smoke/workaround' : `smoke/probe-${at}`,
+    name: 'smoke/workaround',
     id: { ...one.id, index: smoke.length + at },
     origin: 'stored' as const,
   }))

@@ -45,7 +45,7 @@ export async function addKnownDifferences(
   const files: string[] = []
   for (const word of words)
     files.push((await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })).file)
-  for (const file of files) readConfirmedMismatch(file)
+  for (const file of files) readCountedFinding(file)
   let exitCode: number = EXIT.agree
   for (const word of words) exitCode = Math.max(exitCode, await addKnownDifference(word, flags))
   const named = new Set(files.map((file) => readFindingRecord(file)?.finding.id))
@@ -69,8 +69,7 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
   const folder = resolveKnownFolder(flags, loadConfig(flags.config).knownDifferences)
   const accepted = existsSync(folder) ? await loadKnown(folder) : []
   const { file, loaded } = await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })
-  readConfirmedMismatch(file)
-  const record = readFindingRecord(file)
+  const record = readCountedFinding(file)
   const found =
     (record && readRecordedDifference(record)) ??
     (await observeNewDifference(loaded.case, flags, accepted))
@@ -132,6 +131,13 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
       `--expires ${metadata.expires} is in the past; known check will report it as expired`,
     )
   return EXIT.agree
+}
+
+/** Whatever fails a command can be accepted, even if it was not rerun. Throws UsageError for any other unconfirmed finding. */
+function readCountedFinding(file: string): ReturnType<typeof readFindingRecord> {
+  const record = readFindingRecord(file)
+  if (record?.finding.observed === undefined) readConfirmedMismatch(file)
+  return record
 }
 
 function parseKnownMetadata({

@@ -63,7 +63,7 @@ export async function learnProfile(options: LearnOptions): Promise<ProfileFile> 
 function toQuestionSession(session: ProbeSession): QuestionSession {
   return {
     setup: [],
-    ask: (one, timeoutMs) => session.reply(one, timeoutMs),
+    ask: (one, { timeoutMs }) => session.reply(one, timeoutMs),
     close: () => session.disconnect(),
   }
 }

@@ -53,7 +53,7 @@ export async function executeReplayRun(
 ): Promise<RunOutcome> {
   const { flags, config } = settings
   const folder = await readKnownFolder(flags, config.knownDifferences)
-  return executeRun(buildRunSpec(settings, plan), async ({ opened, record, signal }) => {
+  return executeRun(buildRunSpec(settings, plan), async ({ opened, record, signal, failures }) => {
     const { emit } = record
     // A plan with its own reference can be judged even if there is no reference on which to rerun cases.
     const oracles = plan.reference
@@ -66,6 +66,7 @@ export async function executeReplayRun(
       investigation,
       known: startKnown(folder, opened, { oracles, emit }),
     }
+    failures.known = run.known
     const others: OpenedSides[] = []
     const openOtherSides = async (specs: SideSpecs): Promise<ReplayRun> => {
       const other = await openRestartedSides(

@@ -290,7 +290,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
       tell: (phase) => record.within(phase),
       restart: opened.restart,
       awayMsMax: (isByUrl(specs.subject) ? specs.waitMs : undefined) ?? sides.profile.awayMsMax,
-      own: parts.losses,
+      own: parts.failures,
       end: limit.end,
       pause: async (ms) => void (await pause(ms)),
     },

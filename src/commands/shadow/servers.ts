@@ -20,7 +20,7 @@ import type { Ask } from './comparison/user-tables.js'
 import { WriteGuard } from './comparison/write-guard.js'
 import { resolveUpstreamEndpoints } from './proxy-options.js'
 
-const LIMITS = { timeoutMs: 10_000, cancelGraceMs: 1_000 }
+const LIMITS = { timeoutMs: 10_000, cancelGraceMs: 1_000, expects: ['anything'] } as const
 
 /** A connection for goldeneye's own queries, reopened if it is lost. It sets no session state, which a pooler would pass on. */
 export interface OwnLink {

@@ -1,17 +1,15 @@
 import { TargetLost } from '../../core/errors.js'
 import type { Outcome, Unknown } from '../../core/outcome.js'
-import { type Statement, statement } from '../../core/statement.js'
-import type { Scope, Target } from '../../core/target.js'
+import { statement } from '../../core/statement.js'
+import type { Limits, Scope, Target } from '../../core/target.js'
 import { ProbeRetries } from '../../targets/profile/probe-retries.js'
 
-const TIMEOUT_MS = 30_000
+const LIMITS: Limits = { timeoutMs: 30_000, declared: { expects: ['rejection', 'unavailable'] } }
 
 /** Sends one statement, and retries it by the rules of the startup probe. */
 export type ProbeQuery = (sql: string) => Promise<Outcome>
 
 export interface ProbeHooks {
-  /** Called when a query was sent but never got a response. */
-  readonly onUnanswered?: (asked: { statements: readonly Statement[]; outcome: Unknown }) => void
   /** Called with a description of each failure that was retried. */
   readonly onNote?: (detail: string) => void
 }
@@ -19,7 +17,7 @@ export interface ProbeHooks {
 /** Asks an open target about itself, in a scope of its own. Returns undefined if the target is lost, which the first case reports. */
 export async function probeInScope<T>(
   target: Target,
-  { scope: plain, onUnanswered, onNote }: ProbeHooks & { readonly scope: Scope },
+  { scope: plain, onNote }: ProbeHooks & { readonly scope: Scope },
   probe: (query: ProbeQuery) => Promise<T>,
 ): Promise<T | undefined> {
   const scope = { ...plain, isProbe: true }
@@ -35,24 +33,20 @@ export async function probeInScope<T>(
         await session.close()
         session = await target.open('any', scope)
       }
-      const { outcomes } = await session.send(statement(sql), { timeoutMs: TIMEOUT_MS })
+      const { outcomes } = await session.send(statement(sql), LIMITS)
       const outcome = outcomes[0] ?? { kind: 'done', affected: undefined }
       if (outcome.kind === 'unknown' && outcome.isSent === false && lost) isDown = true
       else lost = outcome.kind === 'unknown' ? outcome : undefined
       return outcome
     }
     try {
-      return await probe(async (sql) => {
-        const wasDown = isDown
-        const outcome = await retries.send(sql, () => send(sql), {
+      return await probe((sql) =>
+        retries.send(sql, () => send(sql), {
           isDown: async () => isDown,
           // Standalone DuckDB has no passing errors.
           isAnswer: ({ sqlstate, errorClass }) => sqlstate === undefined && errorClass !== 'other',
-        })
-        if (outcome.kind === 'unknown' && lost && lost.isSent !== false && !wasDown)
-          onUnanswered?.({ statements: [statement(sql)], outcome: lost })
-        return outcome
-      })
+        }),
+      )
     } finally {
       await session.close()
       await target.clean(scope)

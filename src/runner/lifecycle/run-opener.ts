@@ -1,24 +1,21 @@
 import { clock, nextScope } from '../../config/surroundings.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { TargetLost } from '../../core/errors.js'
+import type { UnexpectedFailure } from '../../core/expected-failure.js'
+import { isInternalError } from '../../core/outcome.js'
 import type { TargetFacts } from '../../core/target.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { buildLossMismatch, unanswered } from '../../execute/both-sides/unanswered.js'
-import type { LostConnection } from '../../execute/execute.js'
 import { PROBE_WORKLOAD } from '../../report/case-tables.js'
 import { buildTargetDescribedEvent } from '../../report/events.js'
 import { withStartupNotice } from '../../report/terminal/startup-notice.js'
 import { absentTarget } from '../../targets/absent.js'
 import { generic } from '../../targets/profile/generic.js'
-import {
-  buildEarlyFindings,
-  buildInternalLoss,
-  getLostSql,
-  OwnLosses,
-} from '../../triage/confirm/lost-connection.js'
+import { buildEarlyFindings, getLostSql } from '../../triage/confirm/lost-connection.js'
 import { type LakeRunSides, openSidesForRun } from '../open-targets/lake-run.js'
 import type { TargetIncident } from '../open-targets/opened-side.js'
 import { openRestartedSides } from '../open-targets/restarted-sides.js'
+import { nameFailure, type OwnFailure, OwnFailures } from '../own-failures.js'
 import { DebugLog } from './debug-log.js'
 import type { Interrupt } from './interrupt.js'
 import { openRecord, type RunOutcome, type RunRecord, type RunTargets } from './run-record.js'
@@ -32,8 +29,8 @@ const REFERENCE_TIMEOUT_MS = 5_000
  * early to log the crash.
  */
 export class RunOpener {
-  readonly losses = new OwnLosses(
-    (lost, index) => this.seen(lost, index),
+  readonly failures = new OwnFailures(
+    (one) => this.seen(one),
     () => this.limit.end.aborted,
   )
   private readonly secrets: string[] = []
@@ -73,23 +70,20 @@ export class RunOpener {
   private async openSides(): Promise<LakeRunSides> {
     const { spec, limit } = this
     const { signal } = this.interrupt
-    const onSecret = (secret: string) => this.secrets.push(secret)
-    const { logger } = this.debugLog
+    const callbacks = {
+      onSecret: (secret: string) => this.secrets.push(secret),
+      logger: this.debugLog.logger,
+      onUnexpected: (one: UnexpectedFailure) => this.failures.add(one),
+      onBaselineFailure: (one: UnexpectedFailure) => this.failures.ofBaseline.add(nameFailure(one)),
+    }
     if (spec.kind === 'replay') {
-      const opened = await openRestartedSides(spec.specs, this.onIncident, {
-        signal,
-        onSecret,
-        logger,
-      })
+      const opened = await openRestartedSides(spec.specs, this.onIncident, { ...callbacks, signal })
       return { opened, withoutClient: undefined }
     }
     return openSidesForRun(spec.specs, this.onIncident, {
       over: limit.end,
       untimed: (work) => limit.untimed(work),
-      onSecret,
-      logger,
-      onUnanswered: ({ statements, outcome }) =>
-        this.losses.add(buildInternalLoss(statements, outcome)),
+      ...callbacks,
     })
   }
 
@@ -119,7 +113,8 @@ export class RunOpener {
     else this.incidents.push(incident)
   }
 
-  private seen(lost: LostConnection, index: number): void {
+  private seen({ lost, index, outcome }: OwnFailure): void {
+    if (outcome.kind === 'error' && !isInternalError(outcome)) return
     const facts = {
       reference: buildPlaceholderFacts(this.spec.specs.reference),
       subject: this.subject,
@@ -141,7 +136,8 @@ export class RunOpener {
     const subject = { ...absentTarget, facts: this.subject }
     const sides = { reference: absentTarget, subject, profile: generic }
     const settings = { timeoutMs: REFERENCE_TIMEOUT_MS, nowNs: clock.nowNs, nextScope }
-    for (const event of await buildEarlyFindings(this.losses.early, lost, { sides, settings }))
+    const early = this.failures.all.map((one) => one.lost)
+    for (const event of await buildEarlyFindings(early, lost, { sides, settings }))
       record.emit(event)
     return record.finish({ kind: 'lost', target: lost.target, reason: lost.reason })
   }

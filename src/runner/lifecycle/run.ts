@@ -6,13 +6,12 @@ import { hasFailed } from '../../report/checks/check-summary.js'
 import { classifyStopError } from '../../report/conclusion.js'
 import { isCounted } from '../../report/findings.js'
 import { summarizeRun } from '../../report/summary.js'
-import type { OwnLosses } from '../../triage/confirm/lost-connection.js'
-import { buildFinding } from '../../triage/group/finding.js'
-import { buildFindingEvents } from '../../triage/group/finding-events.js'
 import { emitLateServerReports } from '../late-reports.js'
 import type { RunEnd } from '../loop/pipeline.js'
 import type { OpenedSides } from '../open-targets/sides.js'
+import type { OwnFailures } from '../own-failures.js'
 import { Interrupt } from './interrupt.js'
+import { reportAsSeen, reportOwnFailures } from './report-own-failures.js'
 import { RunOpener } from './run-opener.js'
 import type { RunOutcome, RunRecord } from './run-record.js'
 import type { RunSpec } from './run-spec.js'
@@ -27,8 +26,7 @@ export interface OpenRun {
   /** Aborted by Ctrl-C and SIGTERM. */
   readonly signal: AbortSignal
   readonly limit: TimeLimit
-  /** goldeneye's own statements that got no response from the subject. */
-  readonly losses: OwnLosses
+  readonly failures: OwnFailures
 }
 
 const STOPPING: Readonly<Record<RunSpec['kind'], string>> = {
@@ -55,7 +53,7 @@ export async function executeRun(
       return { ...outcome, exitCode: interrupt.exitCode ?? outcome?.exitCode ?? EXIT.inconclusive }
     try {
       const record = opener.record(sides.opened.sides)
-      const run = { ...sides, record, limit, signal: interrupt.signal, losses: opener.losses }
+      const run = { ...sides, record, limit, signal: interrupt.signal, failures: opener.failures }
       return await recordWork(work, run, interrupt)
     } finally {
       interrupt.close()
@@ -96,12 +94,23 @@ async function recordWork(
   run: OpenRun,
   interrupt: Interrupt,
 ): Promise<RunOutcome> {
-  const { record, opened, signal } = run
+  const { record, opened, signal, failures } = run
+  const { sides } = opened
   try {
+    failures.phase = 'cases'
     const end = await work(run).catch((error: unknown) => toRunEnd(error, signal))
     await emitLateServerReports(opened.sides.subject, record.emit)
     for (const claim of opened.listMutantClaims()) record.emit({ type: 'claim', ...claim })
-    if (end.kind !== 'interrupted') reportUnexcused(record, opened.sides)
+    if (end.kind !== 'interrupted') {
+      reportUnexcused(record, sides)
+      failures.phase = 'cleanup'
+      // The cleanup can still fail a command. A report that has failed already does not wait for it.
+      if (end.kind === 'budget' && summarizeRun(record.events).exitCode !== EXIT.findings) {
+        run.limit.beginClosing()
+        await opened.close()
+      }
+      reportOwnFailures(failures, { record, sides })
+    }
     return record.finish(end.kind === 'interrupted' ? interrupt.ending : end)
   } catch (error) {
     const outcome = record.finish(classifyStopError(error))
@@ -123,9 +132,5 @@ function reportUnexcused(record: RunRecord, sides: Sides): void {
   if (!one) return
   const { findings, checks } = summarizeRun(record.events)
   if (findings.some(isCounted) || (checks && hasFailed(checks))) return
-  const { from } = one.execution
-  const finding = buildFinding(one, { sides, from: undefined, observed: 'nothing excuses it' })
-  const events = buildFindingEvents(finding, 'unexcused', { ...from, types: sides.profile.types })
-  for (const event of record.withholding?.finding(events, one.trial.evidence) ?? events)
-    record.emit(event)
+  reportAsSeen(one, 'nothing excuses it', { record, sides })
 }

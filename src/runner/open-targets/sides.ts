@@ -61,9 +61,10 @@ type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
 
 type OnIncident = (incident: TargetIncident) => void
 
-/** `onUnanswered` is for the subject only. */
+/** `onUnexpected` is for the subject only. */
 export interface SidesCallbacks
-  extends Partial<Pick<EndpointHooks<ConnectionSettings>, 'over' | 'onUnanswered'>> {
+  extends Partial<Pick<EndpointHooks<ConnectionSettings>, 'over' | 'onUnexpected'>> {
+  readonly onBaselineFailure?: SidesCallbacks['onUnexpected']
   readonly onSecret?: (secret: string) => void
   readonly untimed?: SideEnvironment['untimed']
   /** Receives the connections, statements, retries and fault commands of every side. */
@@ -81,15 +82,15 @@ export async function openSides(
     await awaitEndpoints(specs, care.over)
   }
   const losses: InternalLoss[] = []
-  const onUnanswered: SidesCallbacks['onUnanswered'] = (asked) => {
+  const onUnexpected: SidesCallbacks['onUnexpected'] = (asked) => {
     const outcome = findLostOutcome({ outcomes: [asked.outcome] })
     if (outcome) {
       const first = losses.pop() ?? { ...asked, outcome, isDown: false }
       losses.push({ ...first, isDown: first.isDown || outcome.isSent === false })
     }
-    care.onUnanswered?.(asked)
+    care.onUnexpected?.(asked)
   }
-  const opener = new Opener(specs, onIncident, { ...care, onUnanswered })
+  const opener = new Opener(specs, onIncident, { ...care, onUnexpected })
   try {
     const { left, right } = await opener.openBoth()
     const [reference, subject] = [left.target, right.target]
@@ -336,7 +337,10 @@ class Opener {
       care: {
         ...(role === 'subject' ? { ...this.care, restart, onCrash } : { over: this.care.over }),
         // A connection that the baseline closes does not excuse a crash of the subject.
-        ...(role === 'baseline' && { onCrash: () => undefined }),
+        ...(role === 'baseline' && {
+          onCrash: () => undefined,
+          onUnexpected: this.care.onBaselineFailure,
+        }),
         awayMsMax: this.specs.waitMs,
       },
       onSecret: (secret) => {
@@ -392,7 +396,6 @@ class Opener {
     const facts = await Promise.all(
       present.map((side) =>
         readEndpointSettings(side, nextScope(), {
-          onUnanswered: side === subject ? this.care.onUnanswered : undefined,
           onNote: (detail) => this.report(buildNote(side.facts.name, detail)),
         }),
       ),

@@ -1,5 +1,5 @@
 import { clipLine, firstLine } from '../../core/clip.js'
-import type { Outcome } from '../../core/outcome.js'
+import type { Failure, Outcome } from '../../core/outcome.js'
 import { classifyForwardedError } from '../../sql/duckdb-error.js'
 import { splitStatements } from '../../sql/split.js'
 import { type ClientCopy, listClientCopies } from '../containment/client-copy.js'
@@ -140,6 +140,8 @@ interface CopyResult {
   readonly last: Outcome | undefined
 }
 
+const namesStandardStream = ({ message }: Failure): boolean => /std(?:in|out)/i.test(message)
+
 /** The connection for one rehearsal. It is opened again if a statement closes it. */
 class Stage {
   private link: PgLink | undefined
@@ -166,7 +168,9 @@ class Stage {
         hasStarted ||= message[0] === type
       }
       const sent = { ...form, parameters: [], copyData: new Uint8Array(), onMessage }
-      const limits = { ...node.limits, timeoutMs: TIMEOUT_MS }
+      // A server that passes COPY on to DuckDB waits for its own standard input, or fails to open it.
+      const expects = [...node.limits.expects, 'timeout', namesStandardStream] as const
+      const limits = { ...node.limits, timeoutMs: TIMEOUT_MS, expects }
       const { outcomes } = await (await this.connect()).run(sent, limits)
       return { hasStarted, last: outcomes.at(-1) }
     }
@@ -175,8 +179,6 @@ class Stage {
         hasStarted || !last ? undefined : { sql: form.text, outcome: last },
       isDown: () => node.hasCrashed(),
     })
-    if (result.last?.kind === 'unknown' && (await node.hasCrashed()))
-      node.reportIfUnanswered(form.text, result.last)
     return result
   }
 

@@ -1,16 +1,5 @@
-import type { Failure, Unknown, Violation } from '../../core/outcome.js'
-import type { Statement } from '../../core/statement.js'
+import type { UnexpectedFailure } from '../../core/expected-failure.js'
 import type { RestartReason } from '../retry-until-back.js'
-
-/**
- * Internal statements of goldeneye. The last one got no response, a response that violated the
- * protocol, or one of DuckDB's internal errors.
- */
-interface UnansweredStatements {
-  /** All statements on that connection that may matter for the failure. */
-  readonly statements: readonly Statement[]
-  readonly outcome: Unknown | Violation | Failure
-}
 
 /** Deadline, failure reporting and restart hooks for an endpoint in use. */
 export interface EndpointHooks<Endpoint> {
@@ -19,8 +8,8 @@ export interface EndpointHooks<Endpoint> {
    * are opened.
    */
   readonly over: AbortSignal | undefined
-  /** Called as soon as a response is missing, because the endpoint may never come back. */
-  readonly onUnanswered: ((asked: UnansweredStatements) => void) | undefined
+  /** Called as soon as a request has failed in a way that it did not declare, because the endpoint may never come back. */
+  readonly onUnexpected: ((failure: UnexpectedFailure) => void) | undefined
   /** Called if an idle connection has ended together with a session's. */
   readonly onCrash: (() => void) | undefined
   /** The user's statements for every new connection. */

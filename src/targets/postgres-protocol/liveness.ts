@@ -9,7 +9,7 @@ import { withPgLink } from './shared-session.js'
 
 const TIMEOUT_MS = 5_000
 const PING_TIMEOUT_MS = 2_000
-const LIMITS = { timeoutMs: TIMEOUT_MS, cancelGraceMs: 0 }
+const LIMITS = { timeoutMs: TIMEOUT_MS, cancelGraceMs: 0, expects: ['anything'] } as const
 
 /** `listening`: the server speaks the protocol, but served no query. It may be starting, full or stuck. */
 export type Liveness = 'serving' | 'listening' | 'down'
@@ -48,7 +48,7 @@ export async function isServing({ settings, limits, isNarrow }: PgNode): Promise
   if (isNarrow) return false
   const outcome = await withPgLink(
     PgLink.open({ ...settings, connectTimeoutMs: TIMEOUT_MS }),
-    (link) => link.query('SELECT 1', { ...limits, timeoutMs: TIMEOUT_MS }),
+    (link) => link.query('SELECT 1', { ...limits, timeoutMs: TIMEOUT_MS, expects: LIMITS.expects }),
   )
   return isSuccess(outcome)
 }

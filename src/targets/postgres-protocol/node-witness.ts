@@ -7,7 +7,7 @@ import type { ConnectionSettings } from './settings/connection-settings.js'
 const TIMEOUT_MS = 10_000
 
 /** Never reached: the witness cuts its connection first, so it sends no cancel request. */
-const LIMITS = { timeoutMs: 60_000, cancelGraceMs: 0 }
+const LIMITS = { timeoutMs: 60_000, cancelGraceMs: 0, expects: ['anything'] } as const
 
 /** A connection that is opened before a fault and shows what happens to the clients of a node. */
 export class NodeWitness {

@@ -1,6 +1,9 @@
 import { assert, UsageError } from '../../core/errors.js'
+import type { UnexpectedFailure } from '../../core/expected-failure.js'
 import type { Profile } from '../../core/profile.js'
 import { hasDatabasePerConnection, type ResolvedServerFacts } from '../../core/server-facts.js'
+import { statement } from '../../core/statement.js'
+import { matchesError } from '../../core/topology.js'
 import { FunctionCatalog } from '../containment/functions.js'
 import { getSharedStatementReader } from '../containment/reader.js'
 import type { ContainmentRules } from '../containment/rules.js'
@@ -39,6 +42,8 @@ import type { PgTargetOptions } from './pg-target-options.js'
 import { dropCapabilities, probeNode } from './probe-node.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 import { verifyTableSharing } from './shared-tables.js'
+
+const CREATE_SCHEMA = statement('CREATE SCHEMA ${schema:own}')
 
 /** Connects to every endpoint. Throws UsageError with a hint if one cannot be used. */
 export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> {
@@ -127,6 +132,8 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
       ? undefined
       : await dropLeftovers(leader, name, { profile: able, isRisky: false })
     const isCreated = Boolean(left?.dropped.length)
+    if (isCreated && noSchema)
+      leader.settings.onUnexpected?.({ statements: [CREATE_SCHEMA], outcome: noSchema })
     const reader = await getSharedStatementReader()
     const { overrides } = leader.settings
     const duckdb = await detectEmbeddedDuckDB(ask, {
@@ -139,7 +146,6 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
       profile: {
         ...applyTopology(able, layout.topology),
         reported: first?.reported,
-        ...(isCreated && noSchema && { falseSchemaError: noSchema }),
       },
       version,
       duckdb,
@@ -209,8 +215,18 @@ function createNodes(
   { endpoints, cluster, hooks, cancelGraceMs = CANCEL_GRACE_MS }: PgTargetOptions,
   profile: Profile,
 ): OpenedNodes {
+  const declared = [...(cluster?.retryable ?? []), ...(cluster?.rejections ?? [])]
+  const onUnexpected = (failure: UnexpectedFailure): void => {
+    const { outcome } = failure
+    if (outcome.kind !== 'error' || !declared.some((one) => matchesError(one, outcome)))
+      endpoints[0]?.onUnexpected?.(failure)
+  }
   const create = (endpoint: ConnectionSettings) =>
-    new PgNode({ ...endpoint, afterConnect: hooks?.afterConnect }, profile, cancelGraceMs)
+    new PgNode(
+      { ...endpoint, afterConnect: hooks?.afterConnect, onUnexpected },
+      profile,
+      cancelGraceMs,
+    )
   const hosts = endpoints.map(create)
   const members = cluster?.nodes?.map(
     (address) =>

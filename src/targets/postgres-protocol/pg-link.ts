@@ -1,9 +1,14 @@
 import { setImmediate } from 'node:timers/promises'
+import type { Expected } from '../../core/expected-failure.js'
 import { lateAnswer, type Outcome, type Unknown, type Violation } from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
+import { type Statement, statement as toStatement } from '../../core/statement.js'
 import type { Limits } from '../../core/target.js'
 import { splitStatements } from '../../sql/split.js'
+import { findUnexpectedFailure } from '../../sql/unexpected-failure.js'
 import { requestCancel } from './connection/cancel.js'
+import { ConnectFailure } from './connection/connect-failure.js'
+import { connectFailureToOutcome } from './connection/connect-outcome.js'
 import {
   buildMessageBatch,
   keepPortalOpen,
@@ -15,8 +20,9 @@ import { maskEchoes, redactEchoes } from './connection/redact-echoes.js'
 import { openMatchingHost } from './connection/session-attributes.js'
 import { type StartedConnection, startUp } from './connection/start-up.js'
 import { isSimpleCommand, toCommandReply } from './extended-commands.js'
+import { detectInvalidation } from './invalidated.js'
 import { NodePostgresMode, usesNodePostgres } from './node-postgres/node-postgres-mode.js'
-import type { ConnectionSettings } from './settings/connection-settings.js'
+import { type ConnectionSettings, formatAddress } from './settings/connection-settings.js'
 import { TransactionWatch } from './transaction-watch.js'
 
 /** The timers of one statement and the cancel requests that they sent. The creator must call `stop`. */
@@ -72,7 +78,14 @@ const hasMore = ({ text }: WireStatement, count: number) => splitStatements(text
 /** Bind stores its parameter count in two bytes. */
 const PARAMETERS_MAX = 65_535
 
+/** What a question about the server may get: it may lack anything, and say so in any words. */
+export const MAY_BE_REJECTED: Expected = ['rejection', 'unavailable']
+
 export interface RunLimits {
+  /** The failures that are possible responses. The link reports any other one. */
+  readonly expects: Expected
+  /** What reproduces the request, if its text alone does not. */
+  readonly statements?: readonly Statement[]
   readonly timeoutMs: number
   /** How long a canceled statement may take to stop before the connection is closed. */
   readonly cancelGraceMs: number
@@ -98,6 +111,7 @@ export class PgLink {
   isLost = false
   /** Whether it is about to close, so that it must get no further statement. */
   isReleased = false
+  private isClosing = false
 
   private constructor(
     private readonly settings: ConnectionSettings,
@@ -106,7 +120,16 @@ export class PgLink {
 
   /** Throws ConnectFailure. */
   static open(settings: ConnectionSettings): Promise<PgLink> {
-    return openMatchingHost(settings, async (place) => new PgLink(place, await startUp(place)))
+    return openMatchingHost(settings, async (place) => {
+      try {
+        return new PgLink(place, await startUp(place))
+      } catch (error) {
+        const outcomes = error instanceof ConnectFailure ? [connectFailureToOutcome(error)] : []
+        const outcome = findUnexpectedFailure(outcomes, MAY_BE_REJECTED)
+        if (outcome) place.onUnexpected?.({ statements: [toStatement(AFTER_LOGIN)], outcome })
+        throw error
+      }
+    })
   }
 
   get death(): string | undefined {
@@ -139,11 +162,40 @@ export class PgLink {
    * closes the connection if that does not stop it. Never throws.
    */
   run(statement: WireStatement, limits: RunLimits): Promise<WireReply> {
-    const reply = this.last.then(async () =>
-      redactEchoes(await this.runAlone(statement, limits), statement, this.settings),
-    )
+    const reply = this.last.then(async () => {
+      const one = redactEchoes(await this.runAlone(statement, limits), statement, this.settings)
+      await this.observe(statement, one, limits)
+      return one
+    })
     this.last = reply.catch(() => undefined)
     return reply
+  }
+
+  /** Reports a failure that the request has not declared, unless goldeneye itself has ended the connection. */
+  private async observe({ text }: WireStatement, reply: WireReply, limits: RunLimits) {
+    const { over, onUnexpected } = this.settings
+    const failure = findUnexpectedFailure(reply.outcomes, limits.expects)
+    if (!onUnexpected || this.isClosing || over?.aborted) return
+    const address = formatAddress(this.settings)
+    const last = reply.outcomes.at(-1)
+    const isJudged = failure !== undefined || limits.expects.includes('anything')
+    if (last?.kind !== 'unknown') firstUnanswered.delete(address)
+    else if (
+      isJudged &&
+      last.isSent !== false &&
+      firstUnanswered.getOrInsert(address, text) !== text
+    )
+      return
+    if (!failure) return
+    const crash = await detectInvalidation(failure, async (sql) => {
+      const next = await this.runAlone({ text: sql, delivery: 'simple', parameters: [] }, limits)
+      return next.outcomes.at(-1) ?? failure
+    })
+    if (crash?.isSent === false) return
+    onUnexpected({
+      statements: limits.statements ?? [toStatement(text)],
+      outcome: crash ?? failure,
+    })
   }
 
   private async runAlone(statement: WireStatement, limits: RunLimits): Promise<WireReply> {
@@ -212,12 +264,16 @@ export class PgLink {
   }
 
   /** Runs a protocol test on other connections to the same server. This connection must survive it. */
-  testProtocol(test: ProtocolTest, limits: Limits & RunLimits): Promise<ProtocolTestResult> {
-    const query = (sql: string) => this.query(sql, limits)
+  testProtocol(
+    test: ProtocolTest,
+    limits: Limits & Omit<RunLimits, 'expects'>,
+  ): Promise<ProtocolTestResult> {
+    const query = (sql: string) => this.query(sql, { ...limits, expects: ['anything'] })
     return runProtocolTest(test, { settings: this.settings, query }, limits)
   }
 
   cut(): void {
+    this.isClosing = true
     const detail = 'the client has cut the connection'
     this.started.connection.abandon({ reason: 'connection-lost', detail })
   }
@@ -246,6 +302,7 @@ export class PgLink {
     // A pooler does not reuse a connection that is left in a statement or a transaction.
     if (this.discardsOnClose && connection.isIdle && !this.transaction.isOpen)
       await this.query('DISCARD ALL', CLOSING_LIMITS)
+    this.isClosing = true
     await connection.close()
   }
 
@@ -264,7 +321,21 @@ export class PgLink {
   }
 }
 
-const CLOSING_LIMITS: RunLimits = { timeoutMs: 5000, cancelGraceMs: 1000 }
+/**
+ * For each address: the first request that got no response since the last one that did. Until the server answers
+ * again, a different request without a response only shows that it is still down.
+ */
+const firstUnanswered = new Map<string, string>()
+
+/** Stands for a login in a case, whose session has to log in to send it. */
+const AFTER_LOGIN = "SELECT 'logged in'"
+
+/** The transaction may have failed, and a busy server may need longer. */
+const CLOSING_LIMITS: RunLimits = {
+  timeoutMs: 5000,
+  cancelGraceMs: 1000,
+  expects: [...MAY_BE_REJECTED, 'timeout'],
+}
 
 const NOT_SENT: WireReply = {
   outcomes: [

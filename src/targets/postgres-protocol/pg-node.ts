@@ -1,16 +1,12 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
-import {
-  type Failure,
-  isSuccess,
-  isTimeout,
-  type Outcome,
-  type Unknown,
-} from '../../core/outcome.js'
+import type { Expected, UnexpectedFailure } from '../../core/expected-failure.js'
+import { type Failure, isSuccess, isTimeout, type Outcome } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
 import type { ProbeRetries } from '../profile/probe-retries.js'
+import { type RestartReason, retryUntilBack } from '../retry-until-back.js'
 import type { RetryPolicy } from './cluster/retry/retry-policy.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { getConnectionThrottle } from './connection/connection-throttle.js'
@@ -18,7 +14,7 @@ import { pingEndpoint } from './connection/ping.js'
 import { buildHookError } from './hooks/sql-hooks.js'
 import { detectInvalidation, parseEarlierInvalidation } from './invalidated.js'
 import type { Pooler } from './overrides.js'
-import { PgLink, type RunLimits } from './pg-link.js'
+import { MAY_BE_REJECTED, PgLink, type RunLimits } from './pg-link.js'
 import { addPoolerStartup, resolvePooler } from './pooler.js'
 import { type ConnectionSettings, formatAddress } from './settings/connection-settings.js'
 import {
@@ -44,7 +40,19 @@ const BACKOFF_MS = 5_000
  */
 const SECOND_CONNECTION_TIMEOUT_MS = 5_000
 
+/** What setup and cleanup may get. An object may be gone or left over, and other clients use the catalog too. */
+const OF_UPKEEP: Expected = [
+  'unsupported',
+  'unavailable',
+  'conflict',
+  'catalog',
+  'binder',
+  'dependency',
+]
+
 const PING_TIMEOUT_MS = 2_000
+/** A ping follows a lost connection, to find out whether the server is down. */
+const OF_PING: Expected = [...MAY_BE_REJECTED, 'timeout', 'closed']
 export const SET_ZONE = "SET TimeZone = 'UTC'"
 
 /** The connections for goldeneye's internal statements, by endpoint address. */
@@ -64,6 +72,9 @@ export class PgNode {
   /** The pending connection attempt. Concurrent callers share it, so that no connection leaks. */
   private opening: Promise<PgLink> | undefined
   private isNarrow_ = false
+  private isGone = false
+  /** The failures before the first session is set up. If none ever is, the login has failed, which is no finding. */
+  private held: UnexpectedFailure[] | undefined = []
   /** The connections handed out by this node, tracked until their transactions have ended. */
   private readonly issued = new Set<PgLink>()
   /**
@@ -75,6 +86,8 @@ export class PgNode {
   private mayHaveCrashed = false
   /** Set after a statement got no response. */
   private silent: { readonly outcome: Outcome; readonly untilMs: number } | undefined
+  readonly settings: ConnectionSettings
+  /** For a question about the server. */
   readonly limits: RunLimits
   /** Aborted when the node is closed, so that no pending login outlives it. */
   private readonly closing = new AbortController()
@@ -97,12 +110,17 @@ export class PgNode {
   ban: ConnectFailure | undefined
 
   constructor(
-    readonly settings: ConnectionSettings,
+    settings: ConnectionSettings,
     private profile: Profile,
     cancelGraceMs: number,
   ) {
     this.address = formatAddress(settings)
-    this.limits = { timeoutMs: OWN_TIMEOUT_MS, cancelGraceMs }
+    const onUnexpected = (failure: UnexpectedFailure): void => {
+      if (this.held) this.held.push(failure)
+      else if (!this.mayFail) settings.onUnexpected?.(failure)
+    }
+    this.settings = { ...settings, onUnexpected }
+    this.limits = { timeoutMs: OWN_TIMEOUT_MS, cancelGraceMs, expects: MAY_BE_REJECTED }
     this.over = AbortSignal.any([this.closing.signal, ...(settings.over ? [settings.over] : [])])
     setMaxListeners(0, this.over) // Each open connection listens.
   }
@@ -147,12 +165,20 @@ export class PgNode {
   async connect(startup?: ConnectionSettings['startup']): Promise<PgLink> {
     await this.rollBackAbandoned()
     try {
-      return this.track(await this.connectAlongsideInternal(startup))
+      const link = await this.connectAlongsideInternal(startup)
+      this.reportHeld()
+      return this.track(link)
     } catch (error) {
       // During a ban, only a connection that is already open can clean up.
       if (!isFull(error) && !this.ban) await this.closeInternalLinks()
       throw error
     }
+  }
+
+  private reportHeld(): void {
+    const { held = [] } = this
+    this.held = undefined
+    for (const one of held) this.settings.onUnexpected?.(one)
   }
 
   private async connectAlongsideInternal(startup: ConnectionSettings['startup']): Promise<PgLink> {
@@ -208,7 +234,35 @@ export class PgNode {
     send: () => Promise<Outcome>,
     isAnswer?: (error: Failure) => boolean,
   ): Promise<Outcome> {
-    return this.probe?.send(sql, send, { isAnswer, isDown: () => this.hasCrashed() }) ?? send()
+    const rules = {
+      isAnswer,
+      isDown: () => this.hasCrashed(),
+      awaitServer: () => this.awaitReturn(),
+    }
+    return this.probe?.send(sql, send, rules) ?? send()
+  }
+
+  /** Waits for a server that has crashed during the probe. Returns false if it stays away. */
+  private async awaitReturn(): Promise<boolean> {
+    if (this.held && !(await this.isDown())) return false
+    this.reportHeld()
+    const { settings } = this
+    const restart = async (trouble: RestartReason) =>
+      (await settings.restart?.(settings, trouble)) === true
+    const patience = {
+      nowMs: () => performance.now(),
+      pause,
+      awayMsMax: settings.awayMsMax,
+      restart,
+    }
+    const reach = async (): Promise<void> => {
+      this.isGone ||= this.over.aborted
+      if (!this.isGone && (await this.isUnreachable())) throw new Error('it is down')
+    }
+    await retryUntilBack(reach, patience, () => undefined).catch(() => {
+      this.isGone = true
+    })
+    return !this.isGone
   }
 
   /** Looks for a pooler on the first connection, before anything is set there. */
@@ -245,6 +299,7 @@ export class PgNode {
    */
   async attempt(onConnected: () => void): Promise<PgLink | Outcome> {
     const link = this.track(await this.openLink(this.settings))
+    this.reportHeld()
     onConnected()
     if (this.isPooled) return link
     for (const setup of this.profile.sessionSetup) {
@@ -259,7 +314,7 @@ export class PgNode {
   /** If the node is unavailable, closes the connection and returns the outcome. Throws UsageError if the hook fails. */
   async runConnectHook(link: PgLink): Promise<Outcome | undefined> {
     for (const sql of this.settings.afterConnect ?? []) {
-      const outcome = await link.query(sql, this.limits)
+      const outcome = await link.query(sql, { ...this.limits, expects: ['anything'] })
       if (isSuccess(outcome)) continue
       await link.close()
       if (outcome.kind !== 'error' || this.mayFail) return outcome
@@ -324,19 +379,11 @@ export class PgNode {
     return getConnectionThrottle(this.settings).open(() => this.openLink(settings))
   }
 
-  /**
-   * Runs a setup query. A missing response is reported only if the endpoint is down, which means
-   * that this statement crashed it.
-   */
-  private async runSetupQuery(
-    link: PgLink,
-    sql: string,
-    timeoutMs = OWN_TIMEOUT_MS,
-  ): Promise<Outcome> {
-    const answer = await link.query(sql, { ...this.limits, timeoutMs })
-    return answer.kind === 'unknown' && (await this.isDown())
-      ? this.reportIfUnanswered(sql, answer)
-      : answer
+  /** A pooler, or a server that runs one session at a time, may keep a new client waiting. */
+  private runSetupQuery(link: PgLink, sql: string, timeoutMs = OWN_TIMEOUT_MS): Promise<Outcome> {
+    const mayWait = this.pooler || this.isNarrow_ || timeoutMs < OWN_TIMEOUT_MS
+    const expects: Expected = mayWait ? [...MAY_BE_REJECTED, 'timeout'] : MAY_BE_REJECTED
+    return link.query(sql, { ...this.limits, timeoutMs, expects })
   }
 
   private async setUp(opened: PgLink, startup: ConnectionSettings['startup']): Promise<PgLink> {
@@ -390,37 +437,36 @@ export class PgNode {
     return outcome
   }
 
-  private async ask(sql: string, { isHook, expects }: QueryOptions): Promise<Outcome> {
+  private async ask(sql: string, options: QueryOptions): Promise<Outcome> {
+    const { isHook, isAnswer } = options
     const send = async (): Promise<Outcome> => {
       await this.rollBackAbandoned()
       await this.restoreDefaultDatabase()
       await this.detectClosedLink()
-      return this.sendOn(await this.connected(), sql)
+      return this.queryOn(await this.connected(), sql, options)
     }
     try {
-      if (isHook) return await send()
-      return this.reportIfUnanswered(sql, await this.sendWithRetries(sql, send, expects))
+      return await (isHook ? send() : this.sendWithRetries(sql, send, isAnswer))
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       const lost = { kind: 'unknown', reason: 'connection-lost', detail: error.message } as const
       // If the server has ended between two statements, only this refused connection shows it. It is reported once.
       if (error.obstacle === 'absent' && this.link && !isHook) {
         this.link = undefined
-        this.report(sql, { ...lost, isSent: false })
+        const outcome = { ...lost, isSent: false } as const
+        if (!this.over.aborted)
+          this.settings.onUnexpected?.({ statements: [statement(sql)], outcome })
       }
       return parseEarlierInvalidation(error.message) ?? lost
     }
   }
 
   /** Sends one of goldeneye's internal statements on a given connection to this node. */
-  async queryOn(link: PgLink, sql: string, isHook = false): Promise<Outcome> {
-    const outcome = await this.sendOn(link, sql)
-    return isHook ? outcome : this.reportIfUnanswered(sql, outcome)
-  }
-
-  private async sendOn(link: PgLink, sql: string): Promise<Outcome> {
-    const outcome = await link.query(sql, this.limits)
-    return (await detectInvalidation(outcome, (next) => link.query(next, this.limits))) ?? outcome
+  async queryOn(link: PgLink, sql: string, options: QueryOptions = {}): Promise<Outcome> {
+    const { isHook, expects = this.probe ? MAY_BE_REJECTED : OF_UPKEEP } = options
+    const judged = { ...this.limits, expects: ['anything'] } as const
+    const outcome = await link.query(sql, isHook ? judged : { ...this.limits, expects })
+    return (await detectInvalidation(outcome, (next) => link.query(next, judged))) ?? outcome
   }
 
   /**
@@ -430,18 +476,11 @@ export class PgNode {
   private async detectClosedLink(): Promise<void> {
     if (!this.mayHaveCrashed || this.mayFail) return
     this.mayHaveCrashed = false
-    await this.link?.query('SELECT 1', { ...this.limits, timeoutMs: PING_TIMEOUT_MS })
-  }
-
-  reportIfUnanswered(sql: string, outcome: Outcome): Outcome {
-    if (outcome.kind === 'unknown' && outcome.isSent !== false) this.report(sql, outcome)
-    return outcome
-  }
-
-  private report(sql: string, outcome: Unknown): void {
-    const { over, onUnanswered } = this.settings
-    const isExpected = this.mayFail || over?.aborted || this.closing.signal.aborted
-    if (!isExpected) onUnanswered?.({ statements: [statement(sql)], outcome })
+    await this.link?.query('SELECT 1', {
+      ...this.limits,
+      timeoutMs: PING_TIMEOUT_MS,
+      expects: OF_PING,
+    })
   }
 
   /**
@@ -451,10 +490,14 @@ export class PgNode {
   async hasCrashed(): Promise<boolean> {
     const { link } = this
     if (link && link.death !== undefined && !link.isReleased && !link.isLost) return true
+    return this.isUnreachable()
+  }
+
+  private async isUnreachable(): Promise<boolean> {
     try {
       const timeoutMs = SECOND_CONNECTION_TIMEOUT_MS
       const fresh = await this.openLink({ ...this.settings, connectTimeoutMs: timeoutMs })
-      const outcome = await fresh.query('SELECT 1', { ...this.limits, timeoutMs })
+      const outcome = await fresh.query('SELECT 1', { ...this.limits, timeoutMs, expects: OF_PING })
       await fresh.close()
       return outcome.kind === 'unknown' && !isTimeout(outcome)
     } catch (error) {
@@ -474,7 +517,7 @@ export class PgNode {
     if (!link || link.isLost || this.pooler) return (await this.isDown()) || undefined
     const lostMs = performance.now()
     if (link.death === undefined && !link.isReleased) {
-      const asked = link.query('SELECT 1', this.limits)
+      const asked = link.query('SELECT 1', { ...this.limits, expects: OF_PING })
       if ((await Promise.race([asked, pause(CRASH_WINDOW_MS)]))?.kind === 'rows') return false
     }
     const isTogether = Math.abs((link.diedAtMs ?? Infinity) - lostMs) <= CRASH_WINDOW_MS
@@ -516,7 +559,9 @@ interface QueryOptions {
   /** Whether a cluster's retryable errors are retried. */
   readonly isRetried?: boolean
   /** Whether an error answers the question, so that the probe does not retry it. */
-  readonly expects?: (error: Failure) => boolean
+  readonly isAnswer?: (error: Failure) => boolean
+  /** By default, a request of the startup probe may be rejected, and any other one is upkeep. */
+  readonly expects?: Expected
 }
 
 interface OpenOptions {

@@ -32,7 +32,7 @@ import type { GlobalSettings } from './global-settings.js'
 import type { ObjectHooks } from './hooks/object-hooks.js'
 import { detectInvalidation } from './invalidated.js'
 import { encodeWireParameter, findCastParameterNumbers } from './parameter-oids.js'
-import type { PgLink } from './pg-link.js'
+import { MAY_BE_REJECTED, type PgLink } from './pg-link.js'
 
 /** What a session needs from its target. If the connection failed, `link` is the error message. */
 export interface PgSessionHost {
@@ -107,6 +107,9 @@ export interface DiskSpace {
   /** The first error that reported a full disk. Later errors of the case may be its consequences. */
   full?: Outcome
 }
+
+/** The response to a step is in the case's history. */
+const BY_ORACLES = ['anything'] as const
 
 const NO_SCHEMA = {
   kind: 'refuse',
@@ -236,15 +239,20 @@ export class PgSession implements Session {
   }
 
   private async sendText(statement: Statement, limits: Limits): Promise<WireReply> {
-    const { timeoutMs, signal, rowsMax, awaitResponse, isNodePaused } = limits
+    const { timeoutMs, signal, rowsMax, awaitResponse, isNodePaused, declared } = limits
     const { link, cancelGraceMs, isServing } = this.host
     if (typeof link === 'string')
       return { outcomes: [buildNotOpenedOutcome(link)], status: undefined }
     const wire = this.bind(this.host.isPooled ? toUnnamedStatement(statement) : statement)
     this.host.onSend?.(wire.text)
-    const within = { timeoutMs, cancelGraceMs: Math.min(cancelGraceMs, timeoutMs), signal }
+    const within = {
+      timeoutMs,
+      cancelGraceMs: Math.min(cancelGraceMs, timeoutMs),
+      signal,
+      expects: BY_ORACLES,
+    }
     const wasOpen = link.death === undefined
-    const response = link.run({ ...wire, rowsMax }, { ...within, isNodePaused })
+    const response = link.run({ ...wire, rowsMax }, { ...within, isNodePaused, ...declared })
     const reply = await (awaitResponse && isServing
       ? awaitResponse(response, { statement, isServing })
       : response)
@@ -263,7 +271,7 @@ export class PgSession implements Session {
     // DISCARD ALL also resets the search path, which would expose the user's functions to the session.
     if (/\bDISCARD\s+ALL\b/i.test(wire.text) && reply.status === 'I' && !this.host.isBare) {
       const text = `SET search_path = ${quoteString(this.host.binder.bind('${schema}'))}`
-      await link.query(text, within)
+      await link.query(text, { ...within, expects: MAY_BE_REJECTED })
     }
     if (/\b(?:DISCARD|RESET)\s+ALL\b/i.test(wire.text) && reply.status === 'I')
       await this.host.onReset?.(link)

@@ -37,7 +37,7 @@ import type { EmbeddedDuckDB } from './embedded-duckdb.js'
 import { GlobalSettings } from './global-settings.js'
 import type { ObjectHooks } from './hooks/object-hooks.js'
 import { isServing } from './liveness.js'
-import type { PgLink } from './pg-link.js'
+import { MAY_BE_REJECTED, type PgLink } from './pg-link.js'
 import { describeFailureReason, isFull, type PgNode } from './pg-node.js'
 import { type DiskSpace, PgSession, type PgSessionHost } from './pg-session.js'
 import type { OpenedOptions } from './pg-target-options.js'
@@ -525,7 +525,7 @@ export class PgTarget implements Target {
     const node = await this.nodes.homeOf(scope)
     return this.checkpointers.getOrInsertComputed(
       node,
-      () => new Checkpointer((sql) => node.query(sql)),
+      () => new Checkpointer((sql) => node.query(sql, { expects: MAY_BE_REJECTED })),
     )
   }
 }

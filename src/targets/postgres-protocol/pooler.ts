@@ -3,11 +3,16 @@ import { INTEGER_CELL, readShapedValue, ZERO_LSN_CELL } from '../result-shape.js
 import { ConnectFailure } from './connection/connect-failure.js'
 import type { Pooler } from './overrides.js'
 import { overridePooler } from './overrides.js'
-import { PgLink } from './pg-link.js'
+import { MAY_BE_REJECTED, PgLink } from './pg-link.js'
 import { type ConnectionSettings, formatAddress } from './settings/connection-settings.js'
 import { withPgLink } from './shared-session.js'
 
-const LIMITS = { timeoutMs: 30_000, cancelGraceMs: 1000 }
+/** A full pool keeps a client waiting. */
+const LIMITS = {
+  timeoutMs: 30_000,
+  cancelGraceMs: 1000,
+  expects: [...MAY_BE_REJECTED, 'timeout'],
+} as const
 
 /** Only PostgreSQL has pg_lsn. Other servers have a pg_backend_pid() that returns a constant. */
 const POSTGRES_ID = "SELECT pg_backend_pid(), '0/0'::pg_lsn"
@@ -109,7 +114,8 @@ async function hasDedicatedConnections(
 }
 
 async function allowsTransactions(link: PgLink): Promise<boolean> {
-  await link.query('BEGIN', LIMITS)
+  // A pooler in statement mode closes the connection.
+  await link.query('BEGIN', { ...LIMITS, expects: ['anything'] })
   return isSuccess(await link.query('ROLLBACK', LIMITS))
 }
 

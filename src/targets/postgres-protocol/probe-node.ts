@@ -1,6 +1,7 @@
 import type { Reply } from '../../core/outcome.js'
 import type { Capability, Profile } from '../../core/profile.js'
 import type { Statement } from '../../core/statement.js'
+import type { Limits } from '../../core/target.js'
 import { Binder, type FilesDirectory } from '../binder.js'
 import { Containment } from '../containment/containment.js'
 import { getSharedStatementReader } from '../containment/reader.js'
@@ -43,38 +44,26 @@ export async function probeNode(
   const open = () => probeSession(node, name, { containment, checkCopy, ...support?.() })
   const second = new ProbeSession(open, node.settings)
   let isAlone = false
-  const askBeside = (one: Statement, timeoutMs?: number): Promise<Reply> =>
-    second.ask(one, timeoutMs).catch((error: unknown) => {
+  const askBeside = (one: Statement, limits: Partial<Limits>): Promise<Reply> =>
+    second.ask(one, limits).catch((error: unknown) => {
       if (!isFull(error)) throw error
       isAlone = true
       return NO_SECOND_CONNECTION
     })
-  const { over, onUnanswered } = node.settings
   const questions = new ProbeQuestions({
     sessions: [
       new ProbeSession(open, node.settings),
-      {
-        setup: [],
-        get sent() {
-          return second.sent
-        },
-        ask: askBeside,
-        close: () => second.close(),
-      },
+      { setup: [], ask: askBeside, close: () => second.close() },
     ],
     retries,
     isDown: () => node.hasCrashed(),
-    report: (statements, outcome) => {
-      if (outcome.kind !== 'unknown' || !over?.aborted) onUnanswered?.({ statements, outcome })
-    },
+    onLasting: node.settings.onUnexpected,
   })
   try {
     const probed = await probeProfile({ ...options, ...questions.connection, name }, base)
     const beside = { isBeside: true, timeoutMs: node.limits.timeoutMs }
     if (node.isNarrow) await questions.settle((ask) => ask('SELECT 1', beside))
-    const failedProbes = [...questions.failed.values()]
-    const found = { ...probed, ...(failedProbes.length > 0 && { failedProbes }) }
-    return isAlone ? dropCapabilities(found, 'multi-session') : found
+    return isAlone ? dropCapabilities(probed, 'multi-session') : probed
   } finally {
     await questions.close()
   }

@@ -1,9 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Reply } from '../../core/outcome.js'
 import { type Statement, statement } from '../../core/statement.js'
-import type { Session } from '../../core/target.js'
+import type { Limits, Session } from '../../core/target.js'
 import { type RetryPolicy, retryUntilBack } from '../retry-until-back.js'
 import { ConnectFailure } from './connection/connect-failure.js'
+import { MAY_BE_REJECTED } from './pg-link.js'
 import { isFull } from './pg-node.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 
@@ -19,8 +20,6 @@ const ROWS_MAX = 100
 export class ProbeSession {
   /** Sent on each new connection. */
   setup: readonly string[] = []
-  /** The statements of the latest connection. */
-  sent: readonly Statement[] = []
   private session: Session | undefined
   /** Whether the endpoint has accepted a connection before. If so, a rejection is treated as temporary. */
   private isKnown = false
@@ -31,10 +30,12 @@ export class ProbeSession {
   ) {}
 
   /** Throws ConnectFailure if the endpoint does not come back. */
-  async ask(question: Statement, timeoutMs = ASK_TIMEOUT_MS): Promise<Reply> {
+  async ask(
+    question: Statement,
+    { timeoutMs = ASK_TIMEOUT_MS, declared }: Partial<Limits>,
+  ): Promise<Reply> {
     this.session ??= await this.open()
-    this.sent = [...this.sent, question]
-    const reply = await this.session.send(question, { timeoutMs, rowsMax: ROWS_MAX })
+    const reply = await this.session.send(question, { timeoutMs, rowsMax: ROWS_MAX, declared })
     // After a lost response or a protocol violation, the state of the connection is unknown.
     if (reply.status === undefined) await this.close()
     return reply
@@ -59,8 +60,8 @@ export class ProbeSession {
       if ((!this.isKnown && isFull(error)) || care.over?.aborted) throw error
     })
     this.isKnown = true
-    this.sent = this.setup.map((sql) => statement(sql))
-    for (const one of this.sent) await session.send(one, { timeoutMs: ASK_TIMEOUT_MS })
+    const limits = { timeoutMs: ASK_TIMEOUT_MS, declared: { expects: MAY_BE_REJECTED } }
+    for (const sql of this.setup) await session.send(statement(sql), limits)
     return session
   }
 }

@@ -3,7 +3,7 @@ import { quoteString } from '../../sql/identifiers.js'
 import { OWN_PREFIX, parseOwnName } from '../own-names.js'
 import { ANY_CELL, INTEGER_CELL, readShapedRows, readShapedValue } from '../result-shape.js'
 import { ConnectFailure } from './connection/connect-failure.js'
-import { PgLink } from './pg-link.js'
+import { MAY_BE_REJECTED, PgLink } from './pg-link.js'
 import { pollUntil } from './poll.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 
@@ -207,7 +207,11 @@ async function queryCurrentSetting(name: string, ask: Ask): Promise<string | und
   return readShapedValue(answer, ANY_CELL)
 }
 
-const LIMITS = { timeoutMs: CHECK_TIMEOUT_MS, cancelGraceMs: 0 }
+const LIMITS = {
+  timeoutMs: CHECK_TIMEOUT_MS,
+  cancelGraceMs: 0,
+  expects: [...MAY_BE_REJECTED, 'timeout'],
+} as const
 
 const simple = (text: string) => ({ text, delivery: 'simple', parameters: [] }) as const
 

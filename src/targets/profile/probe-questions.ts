@@ -1,28 +1,24 @@
+import type { Expected, UnexpectedFailure } from '../../core/expected-failure.js'
 import {
   type Failure,
   isInternalError,
   isSuccess,
   isTimeout,
-  listViolations,
   type Outcome,
   type Reply,
-  type Unknown,
-  type Violation,
 } from '../../core/outcome.js'
-import type { FailedProbe } from '../../core/profile.js'
 import { type Statement, statement } from '../../core/statement.js'
+import type { Limits } from '../../core/target.js'
 import { saysUnsupported } from '../../sql/unsupported.js'
 import { OWN_PREFIX } from '../own-names.js'
 import type { Answer, Ask, AskOptions, ProfileProbeConnection } from './probe-connection.js'
 import type { ProbeRetries } from './probe-retries.js'
 
-/** A session that connects again after it was closed. */
+/** A session that connects again after it was closed, and waits for a server that is down. */
 export interface QuestionSession {
   /** Sent on each new connection. */
   setup: readonly string[]
-  /** The statements of the latest connection. */
-  readonly sent?: readonly Statement[]
-  ask(one: Statement, timeoutMs?: number): Promise<Reply>
+  ask(one: Statement, limits: Partial<Limits>): Promise<Reply>
   close(): Promise<void>
 }
 
@@ -30,11 +26,8 @@ export interface QuestionHost {
   readonly sessions: readonly [main: QuestionSession, beside: QuestionSession]
   readonly retries: ProbeRetries
   readonly isDown?: () => Promise<boolean>
-  /** Called with the statements of a connection whose last one got no valid response. */
-  readonly report?: (
-    statements: readonly Statement[],
-    outcome: Unknown | Violation | Failure,
-  ) => void
+  /** Called with an error that has outlasted all retries. A question expects only errors that pass. */
+  readonly onLasting?: (failure: UnexpectedFailure) => void
 }
 
 /** A statement of a question that did not get one of its possible answers. */
@@ -42,17 +35,12 @@ interface Problem {
   readonly sql: string
   readonly outcome: Outcome
   /** The statements of the question up to this one, after those that create what it needs. */
-  readonly steps: readonly Statement[]
-  /** All statements of the connection. */
-  readonly sent: readonly Statement[]
+  readonly statements: readonly Statement[]
   readonly isCrash: boolean
 }
 
-/** Asks the questions of a capability probe on two connections, and reports the failures that remain. */
+/** Asks the questions of a capability probe on two connections. */
 export class ProbeQuestions {
-  /** The first question that kept failing with each SQLSTATE. */
-  readonly failed = new Map<string | undefined, FailedProbe>()
-
   constructor(private readonly host: QuestionHost) {}
 
   get connection(): Pick<ProfileProbeConnection, 'settle' | 'setSetup'> {
@@ -78,12 +66,13 @@ export class ProbeQuestions {
     const { result, persists } = await this.host.retries.repeat(attempt, {
       findFailure: ({ problem }) => problem,
       isDown: async () => problems.some(({ isCrash }) => isCrash),
+      awaitServer: async () => true,
       reset: () => this.close(),
     })
     const { value, problem } = result
     const error = problem?.outcome.kind === 'error' ? problem.outcome : undefined
-    if (problem?.outcome.kind === 'unknown' && persists) this.report(problem.sent, problem.outcome)
-    if (problem && error && persists) this.remember(problem.steps, error)
+    if (problem && error && persists)
+      this.host.onLasting?.({ statements: problem.statements, outcome: error, isLasting: true })
     return { value, isBuggy: error !== undefined && (persists || isInternalError(error)) }
   }
 
@@ -92,47 +81,40 @@ export class ProbeQuestions {
   }
 
   private createAsk(problems: Problem[]): Ask {
-    const steps = this.host.sessions[0].setup.map((sql) => statement(sql))
+    let statements = this.host.sessions[0].setup.map((sql) => statement(sql))
     return async (given, options = {}) => {
       const one = typeof given === 'string' ? statement(given) : given
-      const session = this.host.sessions[options.isBeside ? 1 : 0]
-      const reply = await session.ask(one, options.timeoutMs)
-      const { sent = [] } = session
+      const { isBeside, timeoutMs } = options
+      statements = [...statements, one]
+      const declared = { expects: listExpected(one, options), statements }
+      const reply = await this.host.sessions[isBeside ? 1 : 0].ask(one, { timeoutMs, declared })
       const last = reply.outcomes.at(-1)
-      const raw = listViolations(last)[0] ?? last
-      steps.push(one)
       // The question's next statement may restart the server, so this cannot wait.
-      const isCrash = raw?.kind === 'unknown' && (await this.hasCrashed(raw))
+      const isClosed = last?.kind === 'unknown' && last.reason === 'connection-lost'
+      const isCrash = isClosed && (await this.host.isDown?.()) === true
       // The other connection has ended too, which must not be blamed on its next statement.
       if (isCrash) await this.close()
-      if (raw && isBug(raw, { ...options, one, isCrash })) this.report(sent, raw)
-      const isExpected = last?.kind === 'error' && options.expects?.(last)
-      if (last && !isSuccess(last) && !isExpected)
-        problems.push({ sql: one.sql, outcome: last, steps: [...steps], sent, isCrash })
+      const isAnswer =
+        last?.kind === 'error' ? options.expects?.(last) : timeoutMs && last && isTimeout(last)
+      if (last && !isSuccess(last) && !isAnswer)
+        problems.push({ sql: one.sql, outcome: last, statements, isCrash })
       return { ...reply, last }
     }
   }
-
-  private async hasCrashed({ reason, isInvalidated }: Unknown): Promise<boolean> {
-    if (reason === 'crash' || isInvalidated) return true
-    return reason === 'connection-lost' && (await this.host.isDown?.()) === true
-  }
-
-  private report(statements: readonly Statement[], outcome: Outcome): void {
-    if (!isSuccess(outcome)) this.host.report?.(statements, outcome)
-  }
-
-  private remember(statements: readonly Statement[], error: Failure): void {
-    if (!this.failed.has(error.sqlstate)) this.failed.set(error.sqlstate, { statements, error })
-  }
 }
 
-/** Whether a response counts the first time: a violation, an internal error, a hang or a crash. */
-function isBug(
-  outcome: Outcome,
-  { one, isCrash, timeoutMs }: AskOptions & { readonly one: Statement; readonly isCrash: boolean },
-): boolean {
-  if (outcome.kind !== 'unknown') return outcome.kind === 'violation' || isInternalError(outcome)
-  if (one.wire?.cancelAfterMs !== undefined) return false
-  return isTimeout(outcome) ? timeoutMs === undefined : isCrash
+const isUnsupported = (error: Failure): boolean => saysUnsupported(error, OWN_PREFIX)
+
+/** A node may lag, and a retry may find the work of the failed attempt. Some servers close the connection at a cancel request. */
+function listExpected(one: Statement, options: AskOptions): Expected {
+  const { expects, timeoutMs } = options
+  return [
+    isUnsupported,
+    'unavailable',
+    'conflict',
+    'catalog',
+    ...(expects ? [expects] : []),
+    ...(timeoutMs === undefined ? [] : (['timeout'] as const)),
+    ...(one.wire?.cancelAfterMs === undefined ? [] : (['closed'] as const)),
+  ]
 }

@@ -21,8 +21,10 @@ interface FailedStatement {
 }
 
 export interface RetryRules {
-  /** Whether the server has ended. The statement may have crashed it, and is then not sent again. */
+  /** Whether the server has ended. The statement may have crashed it. */
   readonly isDown?: () => Promise<boolean>
+  /** Waits until the server is back, and returns false if it stays away. Without it, a crash or a hang is final. */
+  readonly awaitServer?: () => Promise<boolean>
   /** Whether an error answers the question, and says nothing about a feature. */
   readonly isAnswer?: (error: Failure) => boolean
 }
@@ -35,7 +37,7 @@ export interface QuestionRules<T> extends RetryRules {
 
 /**
  * Keeps a passing failure from changing what goldeneye learns about a server. A question is asked twice if the
- * server says that it lacks a feature, and for a few seconds after any other error or a closed connection.
+ * server says that it lacks a feature, crashes, hangs or has an internal error, and for a few seconds after any other error or a closed connection.
  */
 export class ProbeRetries {
   /** The kinds of failure that have outlasted all retries, and so get only one from now on. */
@@ -52,11 +54,15 @@ export class ProbeRetries {
     rules: QuestionRules<T>,
   ): Promise<{ readonly result: T; readonly persists: boolean }> {
     let first: FailedStatement | undefined
-    for (let rejections = 0, retries = 0; ;) {
+    for (let rejections = 0, disturbances = 0, retries = 0; ;) {
       const result = await ask()
       const failed = rules.findFailure(result)
       const kind = failed && (await classify(failed.outcome, rules))
       if (kind === 'rejected' && rejections++ === 0) continue
+      if (kind === 'disturbed' && disturbances++ === 0 && !this.over?.aborted) {
+        await rules.reset?.()
+        if (await rules.awaitServer?.()) continue
+      }
       if (!failed || kind !== 'failed') {
         if (first) this.onNote(describe(first, 'but not when it was retried'))
         return { result, persists: false }
@@ -91,13 +97,14 @@ export class ProbeRetries {
 async function classify(
   outcome: Outcome,
   { isDown, isAnswer }: RetryRules,
-): Promise<'final' | 'rejected' | 'failed'> {
+): Promise<'final' | 'rejected' | 'disturbed' | 'failed'> {
   if (outcome.kind === 'unknown') {
     const isClosed = outcome.reason === 'connection-lost' && !outcome.isInvalidated
-    return isClosed && !(await isDown?.()) ? 'failed' : 'final'
+    return isClosed && !(await isDown?.()) ? 'failed' : 'disturbed'
   }
+  if (outcome.kind === 'violation' || isInternalError(outcome)) return 'disturbed'
   if (outcome.kind !== 'error' || isNotSent(outcome) || isAnswer?.(outcome)) return 'final'
-  if (isInternalError(outcome) || isDiskFull(outcome)) return 'final'
+  if (isDiskFull(outcome)) return 'final'
   return saysUnsupported(outcome, OWN_PREFIX) ? 'rejected' : 'failed'
 }
 

@@ -70,7 +70,10 @@ export async function writesOptimistically(ask: Ask, table: string, key: number)
   const insert = `INSERT INTO ${table} VALUES (${key})`
   await ask('BEGIN')
   await ask(insert)
-  const second = await ask(insert, { ...PROVOKED, isBeside: true, timeoutMs: WRITE_TIMEOUT_MS })
+  // The second connection may have a database of its own.
+  const expects = (error: Failure) =>
+    isProvoked(error) || /not exist|not found/i.test(error.message)
+  const second = await ask(insert, { expects, isBeside: true, timeoutMs: WRITE_TIMEOUT_MS })
   await ask('ROLLBACK', PROVOKED)
   return second.outcomes.every(({ kind }) => kind !== 'unknown')
 }

@@ -73,36 +73,6 @@ function lowercaseFirstLetter(text: string): string {
   return /^[A-Z][a-z]* /.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text
 }
 
-/**
- * Collects goldeneye's internal statements that the subject never answered. Losses before the
- * campaign are buffered until it starts, and later ones are forwarded immediately. Losses after the
- * run has closed its own connections are ignored, because they say nothing about the subject.
- */
-export class OwnLosses {
-  readonly early: LostConnection[] = []
-  private listener: ((lost: LostConnection) => void) | undefined
-
-  constructor(
-    private readonly onEarly: (lost: LostConnection, index: number) => void,
-    private readonly isOver: () => boolean,
-  ) {}
-
-  add(lost: LostConnection): void {
-    if (this.isOver()) return
-    if (this.listener) {
-      this.listener(lost)
-      return
-    }
-    if (isUnsentAlone(lost)) return
-    this.early.push(lost)
-    this.onEarly(lost, this.early.length - 1)
-  }
-
-  listen(listener: (lost: LostConnection) => void): void {
-    this.listener = listener
-  }
-}
-
 /** Matches names that goldeneye may have generated. In a case they are replaced with placeholders. */
 const OWN_NAME = /"?\b(goldeneye_\w+)"?/g
 const LITERAL = /('[^']*(?:''[^']*)*')/

@@ -14,10 +14,10 @@ const BROKEN_DISK = { sqlstate: '58030', message: 'IO Error: could not read bloc
 /** Does everything that precedes the first case, and returns all that decides the workloads and the verdict. */
 async function probe(url: string, onEnd = () => {}) {
   const [notes, findings]: [string[], unknown[]] = [[], []]
-  const onUnanswered = (asked: unknown) => void findings.push(asked)
+  const onUnexpected = (asked: unknown) => void findings.push(asked)
   const onNote = (detail: string) => void notes.push(detail)
   const defaults = { environment: {}, home: undefined, systemUser: 'me', onWarning: onNote }
-  const endpoints = parsePgUrl(url, defaults).map((one) => ({ ...one, onUnanswered }))
+  const endpoints = parsePgUrl(url, defaults).map((one) => ({ ...one, onUnexpected }))
   const target = await openPgTarget({
     name: 'subject',
     endpoints,
@@ -29,11 +29,11 @@ async function probe(url: string, onEnd = () => {}) {
     skipsCancelProbe: true,
     onNote,
   })
-  const settings = await readEndpointSettings(target, nextScope(), { onUnanswered, onNote })
+  const settings = await readEndpointSettings(target, nextScope(), { onNote })
   onEnd()
   await target.close()
   const { profile, facts, restrictions } = target
-  return { learned: { profile, facts, restrictions, settings, findings }, notes }
+  return { learned: { profile, facts, restrictions, settings }, findings, notes }
 }
 
 test.each<Reaction>([NO_LEADER, 'close', 'close after executing'])(
@@ -50,7 +50,7 @@ test.each<Reaction>([NO_LEADER, 'close', 'close after executing'])(
       statements = [...sent]
     })
     expect(healthy.notes).toEqual([])
-    expect(healthy.learned.findings).toEqual([])
+    expect(healthy.findings).toEqual([])
     expect(statements.length).toBeGreaterThan(60)
     for (const [at, sql] of statements.entries()) {
       sent.length = 0
@@ -63,16 +63,17 @@ test.each<Reaction>([NO_LEADER, 'close', 'close after executing'])(
   },
 )
 
-test('a statement after which the server restarts is not sent again, and is a finding', async () => {
+test('a statement after which the server restarts is a finding, and is asked again', async () => {
   const { lab } = await useLab()
   let crashes = 0
   const url = await startRewritingServer(lab.endpoints[0]?.port ?? 0, (sql, crash) => {
     if (/^INSERT .* RETURNING a$/.test(sql) && crashes++ === 0) crash.restart()
     return sql
   })
-  const { findings } = (await probe(url)).learned
+  const { findings, learned } = await probe(url)
   expect(findings).toMatchObject([{ outcome: { reason: 'connection-lost' } }])
-  expect(crashes).toBe(1)
+  expect(crashes).toBe(2)
+  expect(learned.profile.capabilities).toContain('returning')
 })
 
 describe('a feature is unsupported', () => {

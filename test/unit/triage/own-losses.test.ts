@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { planOfStatements } from '../../../src/core/plan.js'
 import { statement } from '../../../src/core/statement.js'
+import { OwnFailures } from '../../../src/runner/own-failures.js'
 import {
   appendToPreviousPlan,
   buildInternalLoss,
   getLostSql,
-  OwnLosses,
 } from '../../../src/triage/confirm/lost-connection.js'
 
 const CLOSED = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
@@ -33,15 +33,14 @@ test.each([
 test('a statement that is abandoned when the run ends is not blamed on the server', () => {
   const told: number[] = []
   let isOver = false
-  const losses = new OwnLosses(
-    (_, index) => told.push(index),
+  const losses = new OwnFailures(
+    ({ index }) => told.push(index),
     () => isOver,
   )
-  const lost = buildInternalLoss([statement('SELECT 1')], CLOSED)
-  losses.add(lost)
+  losses.add({ statements: [statement('SELECT 1')], outcome: CLOSED })
   isOver = true
-  losses.add(lost)
-  expect([told, losses.early]).toEqual([[0], [lost]])
+  losses.add({ statements: [statement('BEGIN')], outcome: CLOSED })
+  expect([told, losses.all.map(({ key }) => key)]).toEqual([[0], ['SELECT: connection-lost']])
 })
 
 test('a server that is gone after an unreadable response is traced to that statement', () => {

@@ -138,7 +138,10 @@ export function run(
   statement: Partial<WireStatement> = {},
   limits = { timeoutMs: 20_000, cancelGraceMs: 100 },
 ): Promise<WireReply> {
-  return link.run({ text: 'SELECT 1', delivery: 'simple', parameters: [], ...statement }, limits)
+  return link.run(
+    { text: 'SELECT 1', delivery: 'simple', parameters: [], ...statement },
+    { ...limits, expects: [] },
+  )
 }
 
 /** Formats an outcome as one short line. */

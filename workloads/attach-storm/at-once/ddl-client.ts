@@ -13,6 +13,8 @@ const DEFAULTS = { number: 0 }
 export const ddlClient = defineProgram({
   name: NAME,
   summary: 'Creates a database and tables while other clients do, and uses each one at once.',
+  // The oracle session-isolation judges missing objects.
+  expects: ['catalog', 'binder'],
   read: (args) => readArguments(NAME, args, DEFAULTS),
   start: createAndUseObjects,
 })

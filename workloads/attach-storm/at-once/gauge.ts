@@ -25,6 +25,8 @@ export const stormGauge = defineProgram({
   name: 'storm-gauge',
   summary: 'Measures sessions, databases, files and memory after all other clients disconnect.',
   connects: true,
+  // It tries the queries of several kinds of server.
+  expects: ['rejection'],
   read: (args) => readArguments('storm-gauge', args, DEFAULTS),
   start: measureResourceLevels,
 })

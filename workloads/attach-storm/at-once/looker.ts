@@ -25,6 +25,8 @@ export const stormLooker = defineProgram({
   name: 'storm-looker',
   summary: 'Lists the databases on its node until all nodes list the same ones.',
   connects: true,
+  // Other oracles judge its waits and missing objects.
+  expects: ['timeout', 'catalog', 'binder'],
   read: (args) => readArguments('storm-looker', args, DEFAULTS),
   start: pollDatabaseList,
 })

@@ -28,6 +28,8 @@ export const poolConnection = defineProgram({
   name: NAME,
   summary:
     'Sends the same ATTACH or DETACH as the other connections of a pool, at the same moment.',
+  // The oracle catalog-convergence judges which of the statements fail.
+  expects: ['rejection'],
   read: (args) => {
     const { form } = readArguments(NAME, args, { form: 'ATTACH' })
     if (Object.hasOwn(POOLED_STATEMENTS, form)) return POOLED_STATEMENTS[form] as PooledStatement

@@ -52,6 +52,8 @@ export const stormSession = defineProgram({
   name: 'storm-session',
   summary: 'Repeatedly connects, attaches a database, uses it, detaches it and disconnects.',
   connects: true,
+  // Other oracles judge its waits and missing objects.
+  expects: ['timeout', 'catalog', 'binder'],
   read: (args) => readArguments('storm-session', args, DEFAULTS),
   start: runStormSession,
 })
@@ -152,7 +154,11 @@ function* runCycle(
  * does not support DISCARD ALL.
  */
 function* discardSessionState(args: SessionArgs): ClientRoutine<boolean> {
-  const { outcomes } = yield { kind: 'send', statement: statement('DISCARD ALL') }
+  const { outcomes } = yield {
+    kind: 'send',
+    statement: statement('DISCARD ALL'),
+    expects: ['rejection'],
+  }
   if (outcomes.every(isSuccess))
     yield* sendCheckedQuery('discarded session', buildSessionStateQuery(args))
   return outcomes.every(({ kind }) => kind !== 'error')

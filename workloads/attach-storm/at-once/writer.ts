@@ -21,6 +21,8 @@ export const stormWriter = defineProgram({
   name: 'storm-writer',
   summary: 'Commits one row at a time while other sessions connect and disconnect.',
   connects: true,
+  // The oracle no-stall judges its waits.
+  expects: ['timeout'],
   read: (args) => readArguments('storm-writer', args, DEFAULTS),
   start: runHomeTableWriter,
 })

@@ -19,7 +19,7 @@ export interface ProofOptions {
   readonly nowMs: () => number
 }
 
-const LIMITS = { timeoutMs: 10_000, cancelGraceMs: 1_000 }
+const LIMITS = { timeoutMs: 10_000, cancelGraceMs: 1_000, expects: ['anything'] } as const
 /** The time that another node of the same cluster gets to show the marker. */
 const REPLICATION_MS = 1_000
 /** None of these values depends on the address, a pooler's alias or session settings. */

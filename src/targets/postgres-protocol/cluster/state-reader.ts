@@ -21,6 +21,9 @@ const RECOVERY_MS_MIN = 15_000
 const SHORT_WAIT_MS = 30
 const SHORT_WAIT_LAGS = 2
 
+/** The state oracle judges these, because the reference may fail in the same way. */
+const OF_STATE_READ = ['rejection', 'unavailable', 'internal'] as const
+
 type StateRequest = StateScope & StateOptions
 
 export type ReadableNode = Pick<PgNode, 'address' | 'mayFail' | 'query'>
@@ -147,7 +150,7 @@ export async function readNodeState(
   profile: Profile,
 ): Promise<StateReading> {
   const { capabilities, sql } = profile
-  const run = (text: string) => node.query(text)
+  const run = (text: string) => node.query(text, { expects: OF_STATE_READ })
   const missingCatalog = [...(profile.missingCatalog ?? []), ...(scope.missingCatalog ?? [])]
   if (capabilities.has('duckdb-catalog'))
     return readDigests(node.address, { ...scope, missingCatalog }, run)

@@ -1,5 +1,6 @@
 import { type Failure, isSuccess, type Outcome } from '../../../core/outcome.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
+import { MAY_BE_REJECTED } from '../pg-link.js'
 import type { PgNode } from '../pg-node.js'
 
 let probeCount = 0
@@ -22,7 +23,11 @@ export async function probeWrite(
   { isRetried = false } = {},
 ): Promise<Outcome> {
   const schema = nameProbeSchema(prefix)
-  const outcome = await node.query(`CREATE SCHEMA ${schema}`, { isRetried, expects: isRefusal })
+  const outcome = await node.query(`CREATE SCHEMA ${schema}`, {
+    isRetried,
+    isAnswer: isRefusal,
+    expects: MAY_BE_REJECTED,
+  })
   if (isSuccess(outcome)) await node.query(`DROP SCHEMA ${schema} CASCADE`)
   return outcome
 }

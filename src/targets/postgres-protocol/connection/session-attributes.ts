@@ -8,14 +8,15 @@ import { ConnectFailure } from './connect-failure.js'
 
 /** A connection on which a server can be asked for its role. */
 interface QueryableConnection {
-  query(
-    sql: string,
-    limits: { readonly timeoutMs: number; readonly cancelGraceMs: number },
-  ): Promise<Outcome>
+  query(sql: string, limits: typeof LIMITS): Promise<Outcome>
   close(): Promise<void>
 }
 
-const LIMITS = { timeoutMs: 10_000, cancelGraceMs: 1000 }
+const LIMITS = {
+  timeoutMs: 10_000,
+  cancelGraceMs: 1000,
+  expects: ['rejection', 'unavailable'],
+} as const
 
 /**
  * The query for each attribute and its expected result. A server that rejects the query is assumed

@@ -75,6 +75,8 @@ const manifestSchema = z.object({
   skipped: z.record(z.string(), z.string()),
   /** For some features that the server rejected during the recording: a case file that ends with such a statement. */
   unsupported: z.record(z.string(), z.string()).optional(),
+  /** How goldeneye's own requests failed during the recording. Absent if an earlier release recorded it. */
+  ownFailures: z.array(z.string()).readonly().optional(),
   cases: z.record(
     z.string().regex(CASE_NAME),
     z.object({
