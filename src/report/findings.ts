@@ -136,8 +136,12 @@ export function groupFindings(events: readonly RunEvent[]) {
     })
   }
   const isFatal = createFatalCaseFilter(events)
+  // A crash that has its own finding says nothing about the closed connections that resemble it.
+  const lost = [...byId.values()].filter(({ isServerLost }) => isServerLost)
+  const isCrash = (seen: Occurrence): boolean =>
+    isFatal(seen) && !lost.some((one) => one.workload === seen.workload && one.index === seen.index)
   for (const one of byId.values())
-    if (one.mismatch.code === 'connection-closed' && (one.seen.some(isFatal) || one.isServerLost))
+    if (one.mismatch.code === 'connection-closed' && (one.seen.some(isCrash) || one.isServerLost))
       byId.set(one.id, { ...one, hasDied: true })
   const isRegression = events.some((one) => one.type === 'checks-started' && one.mode !== 'update')
   for (const one of assignGroups([...byId.values()], { isRegression })) byId.set(one.id, one)
