@@ -32,24 +32,27 @@ export async function reportStartupFaults(
 ): Promise<void> {
   const { sides, findings, options, emit } = context
   const { own, seed, nowMs, oracles, stop: signal } = options
+  const early = own?.all.filter(({ phase }) => phase === 'startup') ?? []
+  for (const { index, lost, outcome } of early)
+    if (outcome.kind !== 'error') await reportEarlyFailure(index, lost, context)
   // Only a case with a schema drops what a rerun may create.
-  const mayRerun = !hasBaseline && sides.profile.capabilities.has('schemas')
-  for (const { index, lost, outcome, isLasting, phase } of own?.all ?? [])
-    if (phase === 'startup' && (outcome.kind === 'unknown' || (mayRerun && isLasting)))
-      await reportEarlyFailure(index, lost, context)
-  if (!mayRerun || !sides.profile.commands || isAbsent(sides.reference.facts)) return
-  const id = { workload: PROBE_WORKLOAD, seed: seed.toString(), index: own?.reserveIndex() ?? 0 }
-  const startedMs = nowMs()
-  findings.begin(id)
-  const on = { sides, oracles, signal, settings: findings.settings }
-  const { trial } = await findings.consider(
-    await runCase({ header: {}, plan: SIMPLE_COMMAND }, on),
-    id,
-  )
-  emit(buildCaseFinishedEvent(id, trial, { elapsedMs: nowMs() - startedMs, newFeatures: [] }))
+  const { capabilities, commands } = sides.profile
+  if (hasBaseline || !capabilities.has('schemas') || isAbsent(sides.reference.facts)) return
+  const plans = early
+    .filter(({ outcome, isLasting }) => outcome.kind === 'error' && isLasting)
+    .map(({ index, lost }) => ({ index, plan: lost.plan }))
+  if (commands) plans.push({ index: own?.reserveIndex() ?? 0, plan: SIMPLE_COMMAND })
+  for (const { index, plan } of plans) {
+    const id = { workload: PROBE_WORKLOAD, seed: seed.toString(), index }
+    const startedMs = nowMs()
+    findings.begin(id)
+    const on = { sides, oracles, signal, settings: findings.settings }
+    const { trial } = await findings.consider(await runCase({ header: {}, plan }, on), id)
+    emit(buildCaseFinishedEvent(id, trial, { elapsedMs: nowMs() - startedMs, newFeatures: [] }))
+  }
 }
 
-/** Reports a statement that has failed before the first case as a separate case. */
+/** Reports a statement that got no valid response before the first case as a separate case. */
 async function reportEarlyFailure(
   index: number,
   lost: LostConnection,

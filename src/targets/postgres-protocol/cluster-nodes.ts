@@ -6,6 +6,7 @@ import { type LeaderSources, LeaderTracker } from './cluster/leader-tracker.js'
 import { selectWriters } from './cluster/resolve-topology.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { findLeaderAmong, isTrueResult } from './detect-server.js'
+import { MAY_BE_REJECTED } from './pg-link.js'
 import { describeFailureReason, PgNode } from './pg-node.js'
 import { waitForReplay } from './replay.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
@@ -176,7 +177,10 @@ export class ClusterNodes {
     const { leaderQuery = 'SELECT true' } = this.behavior
     const { members = this.hosts } = this.layout
     const answers = await Promise.all(
-      members.map(async (node) => ({ node, answer: await node.query(leaderQuery) })),
+      members.map(async (node) => ({
+        node,
+        answer: await node.query(leaderQuery, { expects: MAY_BE_REJECTED }),
+      })),
     )
     const lost = answers.find(({ answer }) => answer.kind !== 'rows')
     if (lost) return `${lost.node.address}: ${describeFailureReason(lost.answer)}`
@@ -187,7 +191,9 @@ export class ClusterNodes {
     if (second)
       return `both ${leader.node.address} and ${second.node.address} claim to be the leader`
     // Only PostgreSQL has this function.
-    const flushed = await leader.node.query('SELECT pg_current_wal_flush_lsn()')
+    const flushed = await leader.node.query('SELECT pg_current_wal_flush_lsn()', {
+      expects: MAY_BE_REJECTED,
+    })
     if (flushed.kind === 'error') return undefined
     const others = members.filter((node) => node !== leader.node)
     const reasons = await Promise.all(

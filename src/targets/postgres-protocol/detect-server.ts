@@ -4,6 +4,7 @@ import type { Profile } from '../../core/profile.js'
 import { getFirstCell } from '../first-cell.js'
 import { postgres } from '../profile/postgres.js'
 import { readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
+import { MAY_BE_REJECTED } from './pg-link.js'
 import type { PgNode } from './pg-node.js'
 
 /** Only PostgreSQL has this type. No endpoint with DuckDB's SQL was seen to have both this one and HUGEINT. */
@@ -45,7 +46,7 @@ export async function findLeaderAmong(
   const silent = new Set(nodes)
   const asked = nodes.map(async (node) => {
     do {
-      const isLeader = isTrueResult(await node.query(leaderQuery))
+      const isLeader = isTrueResult(await node.query(leaderQuery, { expects: MAY_BE_REJECTED }))
       if (isLeader) silent.clear()
       if (isLeader) return node
       silent.delete(node)

@@ -3,7 +3,11 @@ import { significantTokens } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { checkSettingStatement } from '../containment/settings.js'
+import { MAY_BE_REJECTED } from './pg-link.js'
 import type { PgNode } from './pg-node.js'
+
+/** DuckDB cannot change every setting back. */
+const MAY_FAIL = { expects: MAY_BE_REJECTED }
 
 type Values = ReadonlyMap<string, string | null>
 
@@ -26,7 +30,7 @@ export class GlobalSettings {
   }
 
   async restore(): Promise<void> {
-    for (const node of this.nodes) for (const sql of this.undoing) await node.query(sql)
+    for (const node of this.nodes) for (const sql of this.undoing) await node.query(sql, MAY_FAIL)
     for (const [at, saved] of ((await this.saved) ?? []).entries()) {
       const node = this.nodes[at] as PgNode
       const changed = async () =>
@@ -35,10 +39,11 @@ export class GlobalSettings {
         )
       // Try RESET first, because DuckDB cannot parse every value that it prints.
       for (const [name] of await changed())
-        await node.query(`RESET GLOBAL ${quoteIdentifier(name)}`)
+        await node.query(`RESET GLOBAL ${quoteIdentifier(name)}`, MAY_FAIL)
       for (const [name] of await changed())
         await node.query(
           `SET GLOBAL ${quoteIdentifier(name)} = ${quoteString(saved.get(name) ?? '')}`,
+          MAY_FAIL,
         )
     }
   }

@@ -40,7 +40,7 @@ const BACKOFF_MS = 5_000
  */
 const SECOND_CONNECTION_TIMEOUT_MS = 5_000
 
-/** What setup and cleanup may get. An object may be gone or left over, and other clients use the catalog too. */
+/** What setup and cleanup may get. An object or the file of a database may be gone or left over, and other clients use the catalog too. */
 const OF_UPKEEP: Expected = [
   'unsupported',
   'unavailable',
@@ -48,6 +48,7 @@ const OF_UPKEEP: Expected = [
   'catalog',
   'binder',
   'dependency',
+  ({ message }) => /No such file or directory/.test(message),
 ]
 
 const PING_TIMEOUT_MS = 2_000

@@ -9,7 +9,8 @@ import { changesSetting, isRead, statementKind } from '../../sql/statement-kind.
 import { isPostgresOnlySetting } from '../containment/settings.js'
 import { dropLeftovers } from './cleanup/leftovers.js'
 import type { ReadableNode } from './cluster/state-reader.js'
-import type { PgLink } from './pg-link.js'
+import { OF_STATE_READ } from './cluster/state-reader.js'
+import { MAY_BE_REJECTED, type PgLink } from './pg-link.js'
 import { type PgNode, SET_ZONE } from './pg-node.js'
 import type { PgSessionHost } from './pg-session.js'
 
@@ -81,14 +82,15 @@ export class PrivateDatabase {
     // Closing the connection would have rolled back its transaction. A ROLLBACK fails if there was none.
     if (link.transaction.isOpen) await node.queryOn(link, 'ROLLBACK')
     const failure = await this.resetSettings(link)
-    const query = async (sql: string): Promise<Outcome> => failure ?? node.queryOn(link, sql)
+    const query = async (sql: string): Promise<Outcome> =>
+      failure ?? node.queryOn(link, sql, { expects: OF_STATE_READ })
     return { address: node.address, mayFail: node.mayFail, query }
   }
 
   /** Returns the outcome if a setting remains, which could make correct tables look wrong. */
   private async resetSettings(link: PgLink): Promise<Outcome | undefined> {
     for (const [name, sql] of [...this.resets].reverse()) {
-      const outcome = await this.node.queryOn(link, sql)
+      const outcome = await this.node.queryOn(link, sql, { expects: MAY_BE_REJECTED })
       if (!isSuccess(outcome)) return outcome
       this.resets.delete(name)
     }

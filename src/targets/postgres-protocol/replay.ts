@@ -1,5 +1,6 @@
 import { quoteString } from '../../sql/identifiers.js'
 import { getFirstCell } from '../first-cell.js'
+import { MAY_BE_REJECTED } from './pg-link.js'
 import { describeFailureReason, type PgNode } from './pg-node.js'
 import { pollUntil } from './poll.js'
 
@@ -15,8 +16,12 @@ const REPLAY_WAITS_MS = [1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1000, 2000, 4000
  * from the primary.
  */
 export async function waitForReplay(standby: PgNode, primary: PgNode): Promise<string | undefined> {
-  const replayed = await standby.query('SELECT pg_last_wal_replay_lsn()')
-  const flushed = await primary.query('SELECT pg_current_wal_flush_lsn()')
+  const replayed = await standby.query('SELECT pg_last_wal_replay_lsn()', {
+    expects: MAY_BE_REJECTED,
+  })
+  const flushed = await primary.query('SELECT pg_current_wal_flush_lsn()', {
+    expects: MAY_BE_REJECTED,
+  })
   const [before, position] = [getFirstCell(replayed), getFirstCell(flushed)]
   if (before === undefined)
     return `cannot read the WAL position of the standby: ${describeFailureReason(replayed)}`
@@ -26,7 +31,7 @@ export async function waitForReplay(standby: PgNode, primary: PgNode): Promise<s
     return `the standby is at ${before}, ahead of its primary at ${position}`
   const question = `SELECT pg_last_wal_replay_lsn() >= ${quoteString(position)}::pg_lsn`
   const answer = await pollUntil(
-    () => standby.query(question),
+    () => standby.query(question, { expects: MAY_BE_REJECTED }),
     (shown) => shown.kind !== 'rows' || getFirstCell(shown) === 't',
     REPLAY_WAITS_MS,
   )

@@ -22,7 +22,7 @@ const SHORT_WAIT_MS = 30
 const SHORT_WAIT_LAGS = 2
 
 /** The state oracle judges these, because the reference may fail in the same way. */
-const OF_STATE_READ = ['rejection', 'unavailable', 'internal'] as const
+export const OF_STATE_READ = ['rejection', 'unavailable', 'internal'] as const
 
 type StateRequest = StateScope & StateOptions
 

@@ -4,7 +4,7 @@ import { quoteIdentifier, quoteString } from '../../../../sql/identifiers.js'
 import { buildStandardCatalogQuery } from '../../../state/portable-catalog.js'
 import { buildChecksumQuery } from '../../../state/portable-state.js'
 import type { PgNode } from '../../pg-node.js'
-import { readNodeState } from '../state-reader.js'
+import { OF_STATE_READ, readNodeState } from '../state-reader.js'
 import type { WrittenObject } from './written-objects.js'
 
 /** The reading of an object that a node cannot show, such as a table that it does not have yet. */
@@ -92,7 +92,7 @@ FROM ${source}() WHERE (${isOwn('database_name')} OR ${isOwn(place)})${named}`
 }
 
 async function queryAsText(node: PgNode, sql: string): Promise<string | undefined> {
-  const outcome = await node.query(sql)
+  const outcome = await node.query(sql, { expects: OF_STATE_READ })
   if (outcome.kind === 'rows') return JSON.stringify(outcome.rows.toSorted())
   return outcome.kind === 'error' ? UNREADABLE : undefined
 }
