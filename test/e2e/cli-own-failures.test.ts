@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { createProject } from '../cluster/project.js'
 import { type Reaction, useAnsweringRelay } from '../harness/answering-relay.js'
@@ -46,4 +47,24 @@ test('one crash in the probe takes nothing from a recording, and fails a check',
   expect(ownFailures).toEqual([])
   crashes = 1
   expect(await project.run('check', 1)).toContain('BEGIN')
+})
+
+test('a probe request without a response is a finding, and is asked again', SLOW, async () => {
+  let count = 0
+  const { url } = await useAnsweringRelay((sql) =>
+    /^DECLARE/.test(sql) && count++ === 0 ? new Promise(() => {}) : undefined,
+  )
+  expect(await createProject(url).replay(SCRIPT, 1)).toMatch(/CRASHES AND HANGS.*\n.*DECLARE/)
+  expect(count).toBeGreaterThan(1)
+})
+
+test('errors of concurrent clients fail a check', SLOW, async () => {
+  let [isBroken, count] = [false, 0]
+  const { url } = await useAnsweringRelay((sql) =>
+    isBroken && /^DELETE/.test(sql) && count++ % 3 === 0 ? CORRUPT : undefined,
+  )
+  const project = createProject(url)
+  await project.record(readFileSync('test/mutants/cases/write-fails.sql', 'utf8'))
+  isBroken = true
+  expect(await project.run('check --reduce-budget 0', 1)).toContain('Corrupt database file')
 })
