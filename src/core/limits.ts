@@ -17,6 +17,9 @@ export const SETTINGS_LENGTH_MAX = 16 * MEGA
 /** The maximum number of statements and loop iterations in one `.test` file. */
 export const STATEMENTS_MAX = 20_000
 
+/** The maximum number of words, literals and signs in one statement. Each takes about 500 bytes of memory. */
+export const TOKENS_MAX = 3 * MEGA
+
 /** The maximum number of columns in a SELECT or a table. PostgreSQL allows 1,600. */
 export const COLUMNS_MAX = 10_000
 

@@ -1,3 +1,6 @@
+import { clip } from '../core/clip.js'
+import { UsageError } from '../core/errors.js'
+import { formatLimit, TOKENS_MAX } from '../core/limits.js'
 import { findQuotedTokenEnd } from '../core/quoted-end.js'
 import { memoizeByText } from './cached-by-text.js'
 
@@ -47,17 +50,26 @@ function classifyCharacter(code: number): number {
   return /\s/.test(String.fromCharCode(code)) ? SPACE : LETTER | IN_WORD
 }
 
-/** Tokenizes any text losslessly: joining the tokens gives the original text. */
+/** Tokenizes any text losslessly: joining the tokens gives the original text. Throws UsageError above the limit. */
 export const tokenize = memoizeByText((text): readonly Token[] => {
   const tokens: Token[] = []
-  let at = 0
+  let [at, count] = [0, 0]
   while (at < text.length) {
     const token = scanTokenAt(text, at)
     tokens.push(token)
     at += token.text.length
+    if (token.kind !== 'whitespace' && ++count > TOKENS_MAX) throw buildTooManyTokensError(tokens)
   }
   return tokens
 })
+
+function buildTooManyTokensError(tokens: readonly Token[]): UsageError {
+  const words = tokens.slice(0, 6).filter(isIdentifier)
+  return new UsageError(
+    `the statement "${clip(words.map(({ text }) => text).join(' '), 80)} ..." has more than ${formatLimit(TOKENS_MAX)} words, values and signs, which is the limit.`,
+    'Split it into several statements, or load its rows with COPY.',
+  )
+}
 
 /**
  * Returns an unquoted word in uppercase, or an empty string for any other token. A quoted name is

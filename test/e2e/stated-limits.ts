@@ -59,6 +59,15 @@ export const STATED_LIMITS: readonly StatedLimit[] = [
     says: /64 million characters, which is the limit/,
   },
   {
+    name: 'the tokens of a statement',
+    ...around(3 * MEGA),
+    build: (count) => ({
+      'a.sql': `${QUERY} FROM (VALUES ${'(1, 2), '.repeat(count / 6)}(1, 2)) GROUP BY ALL HAVING count(*) > 0;\n`,
+    }),
+    code: 2,
+    says: /more than 3 million words, values and signs, which is the limit/,
+  },
+  {
     name: 'the size of a result',
     below: 2_680,
     above: 2_690,
