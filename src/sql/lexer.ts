@@ -58,15 +58,16 @@ export const tokenize = memoizeByText((text): readonly Token[] => {
     const token = scanTokenAt(text, at)
     tokens.push(token)
     at += token.text.length
-    if (token.kind !== 'whitespace' && ++count > TOKENS_MAX) throw buildTooManyTokensError(tokens)
+    if (token.kind === 'whitespace' || ++count <= TOKENS_MAX) continue
+    const words = tokens.slice(0, 6).flatMap((one) => (isIdentifier(one) ? one.text : []))
+    throw buildTooManyTokensError(`the statement "${clip(words.join(' '), 80)} ..."`)
   }
   return tokens
 })
 
-function buildTooManyTokensError(tokens: readonly Token[]): UsageError {
-  const words = tokens.slice(0, 6).filter(isIdentifier)
+export function buildTooManyTokensError(statement: string): UsageError {
   return new UsageError(
-    `the statement "${clip(words.map(({ text }) => text).join(' '), 80)} ..." has more than ${formatLimit(TOKENS_MAX)} words, values and signs, which is the limit.`,
+    `${statement} has more than ${formatLimit(TOKENS_MAX)} words, values and signs, which is the limit.`,
     'Split it into several statements, or load its rows with COPY.',
   )
 }

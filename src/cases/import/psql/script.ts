@@ -1,11 +1,11 @@
 import { dirname } from 'node:path'
 import { recordTooLongError } from '../../../core/files/stream-text.js'
-import { TEXT_LENGTH_MAX } from '../../../core/limits.js'
+import { TEXT_LENGTH_MAX, TOKENS_MAX } from '../../../core/limits.js'
 import { UNTYPED } from '../../../core/statement.js'
 import { createLookupTable } from '../../../core/word-table.js'
 import { isCopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { quoteString } from '../../../sql/identifiers.js'
-import { isSignificant, type Token } from '../../../sql/lexer.js'
+import { buildTooManyTokensError, isSignificant, type Token } from '../../../sql/lexer.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
 import { splitStatements } from '../../../sql/split.js'
 import { hasLinesAfter } from '../../copy-data.js'
@@ -40,6 +40,7 @@ interface QueryBuffer {
   sql: string
   place: Place | undefined
   semicolons: SemicolonRule
+  tokens: number
   because: string | undefined
 }
 
@@ -188,6 +189,8 @@ export class ScriptReader {
     }
     this.begin(source, token.start)
     this.buffer.semicolons.next(token)
+    if (++this.buffer.tokens > TOKENS_MAX)
+      throw buildTooManyTokensError(`${this.mainFile}:${this.buffer.place?.line}: this statement`)
     if (token.kind !== 'string') return
     const text =
       this.pgbench?.substitute(token.text) ?? this.paste.transcript.removePrompts(token.text)
@@ -452,7 +455,13 @@ function joinValues(values: ReturnType<typeof resolveWords>): Substitute {
 }
 
 function createQueryBuffer(): QueryBuffer {
-  return { sql: '', place: undefined, semicolons: new SemicolonRule(), because: undefined }
+  return {
+    sql: '',
+    place: undefined,
+    semicolons: new SemicolonRule(),
+    tokens: 0,
+    because: undefined,
+  }
 }
 
 /** The script reader turns these options into the statement's original form. */
