@@ -1,6 +1,6 @@
-import { listViolations } from '../../src/core/outcome.js'
 import { afterAll, beforeAll, onTestFinished } from 'vitest'
 import type { Outcome, Reply } from '../../src/core/outcome.js'
+import { listViolations } from '../../src/core/outcome.js'
 import { type Statement, statement } from '../../src/core/statement.js'
 import type { Session } from '../../src/core/target.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
