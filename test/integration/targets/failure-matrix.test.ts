@@ -86,9 +86,12 @@ describe.each(FAILURES)('%s', (name, failure) => {
     // A login declares a closed connection, because that is how some servers say that they are full.
     const classes = [...seen].filter((one) => !(isClosed && one === classify(LOGIN)))
     const missed: string[] = []
-    for (const one of classes)
-      if ((await failAt((sql) => classify(sql) === one, startAndClean))?.length === 0)
-        missed.push(one)
+    for (const one of classes) {
+      // If the very first login fails, that is a usage error.
+      let skipped = one === classify(LOGIN) ? 1 : 0
+      const matches = (sql: string): boolean => classify(sql) === one && skipped-- <= 0
+      if ((await failAt(matches, startAndClean))?.length === 0) missed.push(one)
+    }
     expect(missed).toEqual([])
   })
 
