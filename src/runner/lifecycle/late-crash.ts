@@ -4,6 +4,7 @@ import { TargetLost } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../../core/liveness-check.js'
 import { statement } from '../../core/statement.js'
+import { countExecuted } from '../../report/conclusion-facts.js'
 import type { RunEvent } from '../../report/events.js'
 import { listSeenKnownDifferences, summarizeKnown } from '../../report/known.js'
 import { summarizeRun } from '../../report/summary.js'
@@ -42,7 +43,7 @@ export async function describeLateCrash({
 
 /**
  * Ends a run as lost if a node went down after the last case, unless the run has a finding or that case has a known
- * crash. If no node is left, that is a finding.
+ * crash. If no node is left, that is a finding, provided that the server has executed a statement of a case.
  */
 export async function checkForLateCrash(
   end: RunEnd,
@@ -51,11 +52,18 @@ export async function checkForLateCrash(
   const reason = end.kind === 'budget' && (await describeLateCrash(opened))
   if (!reason) return end
   const { events } = record
-  if (summarizeRun(events).exitCode === EXIT.findings || endsWithKnownCrash(events)) return end
+  const summary = summarizeRun(events)
+  if (summary.exitCode === EXIT.findings || endsWithKnownCrash(events)) return end
   const { sides } = opened
   const lost = new TargetLost(sides.subject.facts.name, reason)
-  const closed = { kind: 'unknown', reason: 'connection-lost', detail: reason } as const
-  const losses = reason === ALL_DOWN ? [buildInternalLoss([statement(LIVENESS_CHECK)], closed)] : []
+  const closed = {
+    kind: 'unknown',
+    reason: 'connection-lost',
+    detail: reason,
+    isSent: false,
+  } as const
+  const isCrash = reason === ALL_DOWN && countExecuted(summary).executedOnBoth > 0
+  const losses = isCrash ? [buildInternalLoss([statement(LIVENESS_CHECK)], closed)] : []
   const settings = buildTrialSettings(PING_TIMEOUT_MS)
   for (const event of await buildEarlyFindings(losses, lost, { sides, settings }))
     record.emit(event)
