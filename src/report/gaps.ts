@@ -38,7 +38,7 @@ function listUnrunCases({ notRun }: ConclusionFacts): readonly RunGap[] {
   const count = notRun.filter(({ isLeftOut }) => !isLeftOut).length
   if (count === 0) return []
   const because = `${pluralize(count, 'case')} cannot be run`
-  const next = 'fix or remove the cases that cannot be run'
+  const next = 'fix or remove the cases that cannot be run, or pass the flag that they need'
   return [{ reason: 'unchecked', extent: 'case', what: 'case', because, count, next }]
 }
 
