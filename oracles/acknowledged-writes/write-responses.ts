@@ -46,9 +46,13 @@ export function checkWriteResponse(write: AnsweredWrite): Mismatch | undefined {
       { right: 'the write succeeds', found, write },
     )
   }
+  // A count that contradicts the returned rows is reported as a violation.
+  const isMiscounted = listViolations(outcome).some(
+    ({ facts }) => facts?.code === 'wrong-row-count',
+  )
   // Check rows first: a swapped response has both wrong rows and a swapped count, but the counts
   // may be equal by chance.
-  return checkReturningRows(write) ?? checkAffectedRows(write)
+  return checkReturningRows(write) ?? (isMiscounted ? undefined : checkAffectedRows(write))
 }
 
 /** Whether the right response depends on the session's earlier writes, unlike that of a successful INSERT. */
