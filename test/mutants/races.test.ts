@@ -91,15 +91,28 @@ test("a lost commit stays a finding if the replay's mismatch is a known differen
   expect((await triageTrial(lost, MUTANT, known)).kinds).toEqual(['lost-commit'])
 })
 
-test("a lost commit stays a finding if the baseline has the replay's mismatch but loses no commit", async () => {
-  // Only the reduced script uses the table t. The concurrent clients use a different table.
-  const subject = lyingTarget(two.honest, (sql, outcome) =>
-    outcome.kind === 'error' && /\bt\b/.test(sql) ? { kind: 'done', affected: 1 } : undefined,
+/** For each finding, whether a baseline that acknowledges these failed statements is blamed. */
+async function listBaselineBlames(isAcknowledged: (sql: string, isConcurrent: boolean) => boolean) {
+  const subject = lyingTarget(two.honest, (sql, outcome, _sent, limits) =>
+    outcome.kind === 'error' && isAcknowledged(sql, limits?.isConcurrent === true)
+      ? { kind: 'done', affected: 1 }
+      : undefined,
   )
   const baseline = { ...(await mutants.with(MUTANT)), subject }
   const { causes, kinds } = await triageTrial(lost, MUTANT, NONE, baseline)
-  expect(causes.map((one) => one.attribution?.blame === 'baseline')).toEqual([false, true])
   expect(kinds).toEqual(['lost-commit', 'outcome'])
+  return causes.map((one) => one.attribution?.blame === 'baseline')
+}
+
+test("a lost commit stays a finding if the baseline has the replay's mismatch but loses no commit", async () => {
+  expect(await listBaselineBlames((_, isConcurrent) => !isConcurrent)).toEqual([false, true])
+})
+
+test('a baseline that fails only the reduced script excuses nothing', {
+  tags: 'slow',
+}, async () => {
+  // Only the reduced script uses the table t. The concurrent clients use a different table.
+  expect(await listBaselineBlames((sql) => /\bt\b/.test(sql))).toEqual([false, false])
 })
 
 test('the replay adds no finding if the lost commit is a known difference', async () => {

@@ -1,9 +1,14 @@
 import type { Outcome } from '../../../src/core/outcome.js'
 import type { Statement } from '../../../src/core/statement.js'
-import type { Session, Target } from '../../../src/core/target.js'
+import type { Limits, Session, Target } from '../../../src/core/target.js'
 
 /** Changes a target's outcome for one statement. `undefined` leaves it unchanged. */
-export type Lie = (sql: string, outcome: Outcome, sent?: Statement) => Outcome | undefined
+export type Lie = (
+  sql: string,
+  outcome: Outcome,
+  sent?: Statement,
+  limits?: Limits,
+) => Outcome | undefined
 
 /** Wraps a real target with an injected bug, like a mutant. */
 export function lyingTarget(target: Target, lie: Lie): Target {
@@ -13,7 +18,7 @@ export function lyingTarget(target: Target, lie: Lie): Target {
       send: async (statement, limits) => {
         const reply = await session.send(statement, limits)
         const outcomes = reply.outcomes.map(
-          (outcome) => lie(statement.sql, outcome, statement) ?? outcome,
+          (outcome) => lie(statement.sql, outcome, statement, limits) ?? outcome,
         )
         return { ...reply, outcomes }
       },
