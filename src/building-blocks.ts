@@ -287,6 +287,7 @@ export {
   describeUnexpectedFailure,
   listClientFailures,
 } from './compare/client-failures.js'
+export { buildInternalError, saysInternalError } from './compare/internal-error.js'
 export { isTagOfOtherCommand } from './compare/tags.js'
 export { type Fault, NODE_FAULTS } from './core/fault-kinds.js'
 export { isRepeatable, STEP_SCENARIOS } from './core/fault-scenarios.js'

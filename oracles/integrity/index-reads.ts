@@ -1,4 +1,5 @@
 import {
+  buildInternalError,
   type CheckRecord,
   defineOracle,
   distinctBy,
@@ -9,7 +10,6 @@ import {
 } from '../../src/building-blocks.js'
 import { sampleEvenly } from '../contradictions/contradiction-oracle.js'
 import { failOnAnyRow } from '../contradictions/rule.js'
-import { buildInternalError } from '../internal-errors/internal-errors.js'
 import { endWithCheck, INTEGRITY_FEATURE, listCheckRecords, listInPlan } from './in-plan.js'
 import { listLookups, ORACLE } from './index-lookups.js'
 

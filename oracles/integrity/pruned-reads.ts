@@ -1,6 +1,7 @@
 import {
   buildGap,
   buildInconclusive,
+  buildInternalError,
   CHECKED_WRITES,
   type Check,
   type CheckRecord,
@@ -27,7 +28,6 @@ import {
   verdictOf,
 } from '../../src/building-blocks.js'
 import { sampleEvenly } from '../contradictions/contradiction-oracle.js'
-import { buildInternalError } from '../internal-errors/internal-errors.js'
 import { hasCollations } from './catalog.js'
 import { endWithCheck, listCheckRecords, listInPlan } from './in-plan.js'
 import { drawColumnReads, findScannedColumn } from './pruned-queries.js'

@@ -2,6 +2,7 @@ import {
   assertState,
   buildGap,
   buildInconclusive,
+  buildInternalError,
   buildStateMismatch,
   buildUndecidedState,
   compareWithReference,
@@ -25,7 +26,6 @@ import {
   verdictOf,
   writesIn,
 } from '../../src/building-blocks.js'
-import { buildInternalError } from '../internal-errors/internal-errors.js'
 
 export const state = defineOracle({
   name: STATE_ORACLE,

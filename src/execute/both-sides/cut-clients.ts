@@ -1,7 +1,9 @@
 import { describeUnexpectedFailure, listClientFailures } from '../../compare/client-failures.js'
+import { buildInternalError } from '../../compare/internal-error.js'
 import type { ClientEvent, ClientStatement } from '../../core/client.js'
 import { findFaultClient } from '../../core/fault-step.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
+import { isInternalError } from '../../core/outcome.js'
 import type { Plan } from '../../core/plan.js'
 import { mismatchesIn, type Oracle, OUTAGE_ORACLE } from '../../core/verdict.js'
 import type { Sides, Trial } from './trial-settings.js'
@@ -27,7 +29,15 @@ export function judgeCutClients(
   const request = failed?.request.kind === 'statement' ? failed.request : undefined
   const evidence = buildEvidence(cut, sides, request)
   if (failed) {
-    const verdict = describeUnexpectedFailure(failed.outcome, sides.profile, request && 0)
+    const { outcome } = failed
+    const verdict =
+      outcome.kind === 'error' && isInternalError(outcome)
+        ? buildInternalError(
+            outcome,
+            request && 0,
+            outcome.message.replace(/^.*? Error: /, '').split('\n')[0] ?? '',
+          )
+        : describeUnexpectedFailure(outcome, sides.profile, request && 0)
     return { evidence, verdicts: [{ oracle: unanswered, verdict }] }
   }
   const oracle = oracles.find(({ name }) => name === OUTAGE_ORACLE)

@@ -251,7 +251,13 @@ describe('concurrent clients that are cut off', () => {
     ['an internal error', '77', internal, ['invariant']],
     ['a lost connection', '77', lost, ['crash']],
     ['an invalidated database', '77', { ...lost, reason: 'crash', isInvalidated: true }, ['crash']],
-    ['an ordinary error', '77', failWithIoError(), []],
+    ['an I/O error', '77', failWithIoError(), ['outcome']],
+    [
+      'a conflict',
+      '77',
+      { kind: 'error', errorClass: 'transaction', message: 'Conflict on update' },
+      [],
+    ],
     ['a rejected login', '77', { ...lost, isSent: false, isOpened: false }, []],
     ['a connection that the end of the run closes', 'last', lost, []],
   ] as const)('judge %s', async (_, at, answer, expected) => {

@@ -218,6 +218,7 @@ test('a BEGIN that is ignored only within a transaction is diagnosed as a second
   expect(found && (await diagnoseMismatch({ trial, ...found }, sides, two.settings))).toEqual({
     diagnosis: 'a second BEGIN has no effect',
     noEffect: { kind: 'BEGIN', isRepeated: true },
+    ignored: ['BEGIN'],
   })
 })
 
