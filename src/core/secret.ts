@@ -38,13 +38,15 @@ export function createLiteralMasker(secrets: readonly string[]): (text: string) 
 /**
  * Matches the password in a URL, unless it is a `${...}` placeholder. It starts at `://` and looks
  * back for the scheme, because trying each word as a scheme takes quadratic time.
+ * These patterns avoid `+`, which uses stack for each character once a process has compiled many patterns.
  */
-const URL_PASSWORD = /(:\/\/(?<=\b[a-z][a-z0-9+.-]*:\/\/)[^\s:/?#@]*):(?!\$\{)([^\s/?#]+)@/gi
+const URL_PASSWORD =
+  /(:\/\/(?<=\b[a-z][a-z0-9+.-]*:\/\/)[^\s:/?#@]*):(?!\$\{)([^\s/?#][^\s/?#]*)@/gi
 /** The text up to a quote that no backslash escapes. `(?:[^'\\]|\\.)*` would use stack for each character. */
 const QUOTED = String.raw`[^]*?(?<!\\)(?:\\\\)*`
 /** Inside a SQL string, the quotes around the value are doubled. */
 const PARAMETER_PASSWORD = new RegExp(
-  String.raw`\b((?:ssl)?password|passwd|pwd)=(?!\$\{)(''(?!')(?=(${QUOTED})')\3''|'${QUOTED}'|[^\s&;'"]+)`,
+  String.raw`\b((?:ssl)?password|passwd|pwd)=(?!\$\{)(''(?!')(?=(${QUOTED})')\3''|'${QUOTED}'|[^\s&;'"][^\s&;'"]*)`,
   'gi',
 )
 
@@ -70,10 +72,10 @@ export function maskPasswords(text: string): string {
 const SECRET_WORD = '(?:password|passwd|pass|pwd|secret|token|key)'
 /** The text before a secret in a shell command. A mere reference to a variable is not a secret. */
 const BEFORE_COMMAND_SECRET = new RegExp(
-  String.raw`(?:${SECRET_WORD}(?:_id)?=|${SECRET_WORD}(?=\s)(?<=--[\w-]*)\s+|\bsshpass\s+-p\s*|\bBearer\s+)(?!"?\$\{?\w+\}?"?(?:\s|$))`,
+  String.raw`(?:${SECRET_WORD}(?:_id)?=|${SECRET_WORD}(?=\s)(?<=--[\w-]*)\s\s*|\bsshpass\s+-p\s*|\bBearer\s+)(?!"?\$\{?\w+\}?"?(?:\s|$))`,
   'gi',
 )
-const SHELL_WORD_PART = new RegExp(String.raw`'[^']*'|"${QUOTED}"|\\.|[^\s;&|'"\\]+`, 'y')
+const SHELL_WORD_PART = new RegExp(String.raw`'[^']*'|"${QUOTED}"|\\.|[^\s;&|'"\\]{1,1000}`, 'y')
 
 /** Masks the secrets that a shell command passes in variables and flags, such as `PGPASSWORD=...`. */
 export function maskCommandSecrets(command: string): string {

@@ -23,7 +23,7 @@ test.each([
   ['postgres://h/', 'key', ''],
 ])('long text without a secret stays: %j, many %j, %j', (before, unit, after) => {
   const text = `${before}${repeat(unit)}${after} . postgres://u`
-  const expected = `${text.replace(/(?<=^--key +)\./, '***')}:***@h`
+  const expected = `${before === '--key' ? text.replace('.', '***') : text}:***@h`
   expect(maskCommandSecrets(`${text}:pw@h`) === expected).toBe(true)
   expect(maskShell(`${text}:pw@h`) === `${text}:***@h`).toBe(true)
 })
