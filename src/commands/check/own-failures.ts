@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { SUITE_MANIFEST } from '../../core/case.js'
 import type { Excuse } from '../../core/excuse.js'
@@ -35,7 +36,8 @@ export function followOwnFailures(
     replaceSuiteFiles(flags.expected, new Map([[SUITE_MANIFEST, text]]), [])
   }
   return () => {
-    if (flags.update) failures.onEnd = store
+    // An update that has recorded nothing leaves no suite.
+    if (flags.update && existsSync(join(flags.expected, SUITE_MANIFEST))) failures.onEnd = store
   }
 }
 

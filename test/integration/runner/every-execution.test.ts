@@ -181,7 +181,7 @@ describe('check', () => {
     })
     const unreadable = { match: /md5_number.*"acct"/s, act: fail('IO Error: checksum', '58030') }
     await server.record(1)
-    await server.replay(3, unreadable)
+    await server.replay(1, unreadable)
     expect(await server.run('check', 1, unreadable)).toContain('table acct before step 4')
     await server.run('check --update --runs 1', 0, unreadable)
     await server.run('check', 0, unreadable)
@@ -200,11 +200,11 @@ describe('check', () => {
 
 describe('on a cluster', () => {
   test.each([
-    ['INTERNAL Error: no such block', 'XX000', ''],
-    ['IO Error: wrong checksum', '58030', 'DELETE FROM acct;\nDROP TABLE acct;'],
+    ['INTERNAL Error: no such block', 'XX000', '', 0],
+    ['IO Error: wrong checksum', '58030', 'DELETE FROM acct;\nDROP TABLE acct;', 1],
   ])(
     'a node that answers every read of a table with "%s" is a finding',
-    async (message, sqlstate, rest) => {
+    async (message, sqlstate, rest, codeIfOnce) => {
       const server = await useMisbehavingServer({
         nodes: 2,
         text: `${BANK}SELECT 1 FROM range(1);\n${rest}`,
@@ -214,7 +214,7 @@ describe('on a cluster', () => {
         act: fail(message, sqlstate),
         on: ({ node }) => node === 1,
       }
-      await server.replay(0, { ...broken, nth: 1 })
+      await server.replay(codeIfOnce, { ...broken, nth: 1 })
       expect(await server.replay(1, broken)).toContain(message)
       await server.stream(1, broken)
     },
