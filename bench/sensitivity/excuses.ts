@@ -192,7 +192,7 @@ export const EXCUSES: Readonly<Record<GapReason, readonly [ExcuseCase, ...Excuse
     {
       name: 'a table that the server cannot read in the end',
       text: `${BANK}${TOTAL}`,
-      standing: [{ match: /md5_number.*"acct"/s, act: fail('IO Error: wrong checksum', '58030') }],
+      standing: [{ match: /md5_number.*"acct"/s, act: fail('permission denied', '42501') }],
       outside: [LOST_ONCE],
     },
   ],
