@@ -192,7 +192,9 @@ export const EXCUSES: Readonly<Record<GapReason, readonly [ExcuseCase, ...Excuse
     {
       name: 'a table that the server cannot read in the end',
       text: `${BANK}${TOTAL}`,
-      standing: [{ match: /md5_number.*"acct"/s, act: fail('permission denied', '42501') }],
+      standing: [
+        { match: /md5_number.*"acct"/s, act: fail('Invalid Input Error: denied', '22023') },
+      ],
       outside: [LOST_ONCE],
     },
   ],
