@@ -1,4 +1,3 @@
-import { hash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { UsageError } from '../../../src/core/errors.js'
 import {
@@ -91,12 +90,15 @@ const RANDOM = await drawShapes(10)
 test('the check rejects a quadratic scanner, and accepts an expensive linear one', {
   tags: 'slow',
 }, async () => {
-  const hashFor = (times: number, text: string): void => {
-    for (let at = 0; at < times; at += 1) hash('sha512', text)
+  const read = (times: number, text: string): number => {
+    let sum = 0
+    for (let left = times; left > 0; left -= 1)
+      for (let at = 0; at < text.length; at += 1) sum = (sum * 31 + text.charCodeAt(at)) | 0
+    return sum
   }
   const scanners: Readonly<Record<string, Scanner>> = {
-    quadratic: (text) => hashFor(text.length / 2, text),
-    linear: (text) => hashFor(4_000, text),
+    quadratic: (text) => read(text.length, text),
+    linear: (text) => read(10_000, text),
   }
   const failures = await listFailures(scanners, [['', 'a']], isLinear)
   expect(failures).toEqual(['quadratic on ["","a"]: quadratic'])
