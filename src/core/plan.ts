@@ -203,3 +203,14 @@ export function listOwnSteps({ steps }: Plan, { number }: CombinationLabel): rea
     (step) => step.kind === 'statement' && step.statement.combination?.number === number,
   )
 }
+
+/** Turns a client's request or an oracle's check into a step. */
+export function toStatementStep({
+  session,
+  statement,
+}: {
+  readonly session: string
+  readonly statement: Statement
+}): Step {
+  return { kind: 'statement', session, statement }
+}

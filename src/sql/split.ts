@@ -30,3 +30,8 @@ export const splitStatements = memoizeByText((text): readonly StatementSlice[] =
   finish()
   return slices
 })
+
+/** The text of each statement. */
+export function splitTexts(sql: string): readonly string[] {
+  return splitStatements(sql).map(({ text }) => text)
+}

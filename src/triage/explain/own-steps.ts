@@ -11,6 +11,7 @@ import { buildBaseSymptomKey } from '../group/identity/difference-key.js'
 import type { WaitingDifference } from '../group/queue.js'
 import { generateDependencySlices } from '../reduce/plans/slice.js'
 import { generateStateSlices } from '../reduce/plans/state-slice.js'
+import { keepOwnSteps } from '../reduce/plans/steps.js'
 import { normalizePlan } from '../reduce/plans/tidy.js'
 import { getStepSql } from '../reduce/plans/transactions.js'
 import { truncateEvidenceAfterStep } from '../reduce/up-to-mismatch.js'
@@ -81,7 +82,8 @@ function listGuesses(difference: CaseDifference): readonly (readonly Step[])[] {
 }
 
 function listGuessesForState({ data, evidence, mismatch }: CaseDifference): (readonly Step[])[] {
-  const own = keepOwnSteps(evidence.plan.steps, data?.owner)
+  const { steps } = evidence.plan
+  const own = data?.owner ? keepOwnSteps(steps, data.owner.number) : steps
   const slice = addAborts([...generateStateSlices(own, mismatch)].at(-1) ?? own, own, evidence)
   return [slice.map((step) => keepOwnRows(step, data?.owner)), own]
 }
@@ -91,7 +93,8 @@ function listGuessesForStep(difference: CaseDifference): (readonly Step[])[] {
   const { stepIndex } = mismatch
   if (stepIndex === undefined || evidence.plan.clients) return []
   const owner = findOwner(difference)
-  const own = keepOwnSteps(truncateEvidenceAfterStep(evidence, stepIndex).plan.steps, owner)
+  const upToIt = truncateEvidenceAfterStep(evidence, stepIndex).plan.steps
+  const own = owner ? keepOwnSteps(upToIt, owner.number) : upToIt
   const last = own.slice(-1)
   const slices = [...generateDependencySlices(own)]
   const [smallest = own] = slices
@@ -112,15 +115,6 @@ function addAborts(slice: readonly Step[], own: readonly Step[], { plan, referen
   )
   const kept = new Set([...slice, ...aborts])
   return aborts.length === 0 ? slice : own.filter((step) => kept.has(step))
-}
-
-function keepOwnSteps(steps: readonly Step[], owner: CombinationLabel | undefined) {
-  return steps.filter(
-    (step) =>
-      !owner ||
-      step.kind !== 'statement' ||
-      (step.statement.combination ?? owner).number === owner.number,
-  )
 }
 
 /** A shared table starts with the rows of all combinations. The first value of each is its key. */

@@ -4,6 +4,7 @@ import { clipLine } from '../../core/clip.js'
 import type { Concurrent, Evidence, StepRecord } from '../../core/history.js'
 import { LOCATION } from '../../core/mismatch-location.js'
 import { isSuccess } from '../../core/outcome.js'
+import { toStatementStep } from '../../core/plan.js'
 import { getObjectName } from '../../core/state.js'
 import type { Mismatch } from '../../core/verdict.js'
 import { listIdentifiers } from '../../sql/identifiers.js'
@@ -48,7 +49,7 @@ function addTouches(mismatch: Mismatch, { clients }: Concurrent): Mismatch {
   const table = getObjectName(facts.name ?? '')
   const touches = clients
     .flat()
-    .flatMap((event) => (event.kind === 'statement' ? [event] : []))
+    .filter((event) => event.kind === 'statement')
     .filter(({ statement: { sql, params } }) => {
       if (isRead(sql) || !listIdentifiers(sql).includes(table)) return false
       const values = [...listLiterals(sql), ...params.map(({ text }) => text)]
@@ -92,11 +93,7 @@ function findNamedAttempts({ summary }: Mismatch, { clients }: Concurrent): read
 function buildTransactionEvidence(evidence: Evidence, attempts: readonly Attempt[]): Evidence {
   const said = attempts.flatMap(({ statements }) => statements).slice(0, STEPS_MAX)
   const { plan, reference, subject, faults } = evidence
-  const steps = said.map(({ session, statement }) => ({
-    kind: 'statement' as const,
-    session,
-    statement,
-  }))
+  const steps = said.map(toStatementStep)
   const records = said.map(({ statement: _, ...reply }, stepIndex) => ({ ...reply, stepIndex }))
   return {
     faults,

@@ -1,7 +1,8 @@
 import { isOutage } from '../../compare/outage.js'
 import type { ClientEvent } from '../../core/client.js'
 import type { Concurrent, History } from '../../core/history.js'
-import type { Plan, Step } from '../../core/plan.js'
+import type { Plan } from '../../core/plan.js'
+import { toStatementStep } from '../../core/plan.js'
 import { isDataMismatch } from '../../core/severity.js'
 import { LONG_SILENCE_MS } from '../../execute/both-sides/answer-times.js'
 import { judgeWithOracles, tryPlan } from '../../execute/both-sides/trial.js'
@@ -43,7 +44,7 @@ export async function replaySerially(
   const events = orderEventsByClient(concurrent)
   const steps = isInOrder
     ? plan.steps.slice(0, Math.min(STATEMENTS_MAX, (stepIndex ?? Infinity) + 1))
-    : [...plan.steps, ...events.flatMap(convertEventToSteps)]
+    : [...plan.steps, ...events.filter((one) => one.kind === 'statement').map(toStatementStep)]
   const { trial, all } = await runReplay({ ...plan, steps }, context)
   // Ignore reporting differences: a wrong tag appears in every replay and does not explain a lost
   // commit. Binary sent instead of text does explain a misread value.
@@ -95,7 +96,7 @@ export async function replayInterleaved(
   turns.sort((one, other) => Number(one.atNs - other.atNs))
   const steps = [
     ...plan.steps.slice(0, clients?.[0]?.at),
-    ...turns.flatMap((one) => convertEventToSteps(one.event)),
+    ...turns.map((one) => toStatementStep(one.event)),
   ]
   // On a server with a connection pool, this order may block forever. That is not a finding.
   const { oracles, settings: usual } = context.investigation
@@ -139,11 +140,6 @@ function orderEventsByClient({ clients }: Concurrent): readonly ClientEvent[] {
     )
     return last < 0 ? events : events.slice(0, last + 1)
   })
-}
-
-function convertEventToSteps(event: ClientEvent): readonly Step[] {
-  if (event.kind !== 'statement') return []
-  return [{ kind: 'statement', session: event.session, statement: event.statement }]
 }
 
 function attachResults(

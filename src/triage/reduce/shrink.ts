@@ -87,11 +87,7 @@ async function reduceDeterministic(
   sides: Sides,
   options: ShrinkOptions,
 ): Promise<ConfirmedReduction | undefined> {
-  const runner = createCandidateRunner(options.lanes ?? [sides], {
-    ...task,
-    attempts: () => 1,
-    isKept: options.journal !== undefined,
-  })
+  const runner = createRunner(task, sides, options)
   const { last } = task.runs
   const combination = last && findMismatchOwners(last.trial.evidence, last.mismatch)[0]?.number
   const how = { ...buildReduceOptions(task, sides, options), mismatch: last?.mismatch, combination }
@@ -128,11 +124,7 @@ async function reduceFlaky(
   options: ShrinkOptions,
 ): Promise<ConfirmedReduction | undefined> {
   let current = task.runs
-  const runner = createCandidateRunner(options.lanes ?? [sides], {
-    ...task,
-    attempts: () => computeRequiredAttempts(current),
-    isKept: options.journal !== undefined,
-  })
+  const runner = createRunner(task, sides, options, () => computeRequiredAttempts(current))
   const count = (candidate: Case) =>
     countRuns(candidate.plan, task.signature, sides, { ...task, times: FLAKY_RUNS })
   const reduction = await reduceCase(task.original, runner.stillFails, {
@@ -155,4 +147,9 @@ async function reduceFlaky(
 
 function markNotMinimal(reduction: Reduction): Reduction {
   return { ...reduction, minimal: false, mattered: [] }
+}
+
+function createRunner(task: ShrinkTask, sides: Sides, options: ShrinkOptions, attempts = () => 1) {
+  const isKept = options.journal !== undefined
+  return createCandidateRunner(options.lanes ?? [sides], { ...task, attempts, isKept })
 }

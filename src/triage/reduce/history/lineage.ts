@@ -6,7 +6,12 @@ import { listStepEffects } from '../../../sql/dependence.js'
 import { readEffects } from '../../../sql/effects.js'
 import { listIdentifiers } from '../../../sql/identifiers.js'
 import { isRead, listStatementKinds, statementKind } from '../../../sql/statement-kind.js'
-import { dropEmptyTransactions, getStepSql, groupByTransaction } from '../plans/transactions.js'
+import {
+  dropEmptyTransactions,
+  getStepSql,
+  groupByTransaction,
+  listTexts,
+} from '../plans/transactions.js'
 
 /**
  * Yields guesses at the steps that a mismatch needs in a case that reuses its table names, smallest first.
@@ -115,8 +120,4 @@ function dropOrphans(steps: readonly Step[], kept: ReadonlySet<Step>): readonly 
     const name = names.find((one) => !/^(?:execute|deallocate|prepare|drop|index)$/.test(one))
     return kept.has(step) && (!isDependent || kept.has(firstSteps.get(name ?? '') ?? step))
   })
-}
-
-function listTexts(step: Step): readonly string[] {
-  return listStepEffects(step).map(({ text }) => text)
 }

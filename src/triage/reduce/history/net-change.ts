@@ -1,3 +1,4 @@
+import { diffRows } from '../../../compare/rows/row-diff.js'
 import type { Cell, Column, Row } from '../../../core/outcome.js'
 import type { Step } from '../../../core/plan.js'
 import { statement } from '../../../core/statement.js'
@@ -68,25 +69,14 @@ interface RowChange {
 
 /** Leaves the unchanged rows alone if it can, because a bug may need rows that are older than an ALTER. */
 function compareRows(before: TableRows, after: TableRows): RowChange {
-  const gone = subtractRows(before.rows, after.rows)
-  const added = subtractRows(after.rows, before.rows)
+  const diff = diffRows(before.rows, after.rows, false)
+  const [gone, added] = diff.kind === 'content' ? [diff.onlyReference, diff.onlySubject] : [[], []]
   if (gone.length === 0) return { condition: undefined, added }
   const at = before.columns.findIndex((_, index) => isKey(before, index))
   const key = before.columns[at]
   if (!key || gone.length === before.rows.length) return { condition: '', added: after.rows }
   const keys = gone.map((row) => format(row[at] ?? null, before, at))
   return { condition: ` WHERE ${quoteIdentifier(key.name)} IN (${keys.join(', ')})`, added }
-}
-
-function subtractRows(rows: readonly Row[], others: readonly Row[]): readonly Row[] {
-  const left = Map.groupBy(others, (row) => JSON.stringify(row))
-  const counts = new Map([...left].map(([text, { length }]) => [text, length]))
-  return rows.filter((row) => {
-    const text = JSON.stringify(row)
-    const count = counts.get(text) ?? 0
-    counts.set(text, count - 1)
-    return count <= 0
-  })
 }
 
 function isKey(table: TableRows, at: number): boolean {

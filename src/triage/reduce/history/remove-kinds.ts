@@ -1,6 +1,6 @@
 import type { Step } from '../../../core/plan.js'
 import { readEffects } from '../../../sql/effects.js'
-import { splitStatements } from '../../../sql/split.js'
+import { splitTexts } from '../../../sql/split.js'
 import { controlsTransaction, isRead, statementKind } from '../../../sql/statement-kind.js'
 import type { Search } from '../plans/search.js'
 import { getStepSql } from '../plans/transactions.js'
@@ -12,17 +12,14 @@ import { getStepSql } from '../plans/transactions.js'
 export async function removeKinds(search: Search, tailLength: number): Promise<void> {
   const { steps } = search.plan
   const groups = [...Map.groupBy(steps.slice(0, steps.length - tailLength), nameKind).values()]
-  for (const group of groups.sort((one, other) => other.length - one.length)) {
-    const { plan } = search
+  for (const group of groups.sort((one, other) => other.length - one.length))
     if (group.length > 1)
-      await search.first([{ ...plan, steps: plan.steps.filter((one) => !group.includes(one)) }])
-  }
+      await search.firstSteps([search.plan.steps.filter((one) => !group.includes(one))])
 }
 
 /** Statements that are only valid together have the same name. */
 function nameKind(step: Step): string {
-  const texts = splitStatements(getStepSql(step)).map(({ text }) => text)
-  const sql = texts.find((text) => !isRead(text)) ?? ''
+  const sql = splitTexts(getStepSql(step)).find((text) => !isRead(text)) ?? ''
   const kind = statementKind(sql)
   if (controlsTransaction(kind)) return 'BEGIN'
   if (kind === 'EXECUTE' || kind === 'DEALLOCATE') return 'PREPARE'

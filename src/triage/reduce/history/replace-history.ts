@@ -79,7 +79,9 @@ export async function replaceHistory(
     ...buildReduceOptions(task, sides, { maxExecutions, onProgress }),
     ...shrinking.journal?.(signature, 'history'),
   })
-  if ((await search.first(listShortLineages(found))) !== undefined)
+  const stepsMax = Math.min(LINEAGE_STEPS_MAX, 0.8 * plan.steps.length)
+  const lineages = generateLineageSlices(found.trial.evidence, found.mismatch)
+  if ((await search.firstSteps(lineages.filter(({ length }) => length <= stepsMax))) !== undefined)
     await removeKinds(search, tailLength)
   const listSlices = () => guessSlices(search.plan.steps, found.mismatch)
   await replaceParts(search, { tailLength, listSlices, runOnReference, accepts, shouldStop })
@@ -104,13 +106,6 @@ function mayReplace(plan: Plan): boolean {
 
 /** A longer guess would take too much of the budget. */
 const LINEAGE_STEPS_MAX = 200
-
-function listShortLineages({ trial: { evidence }, mismatch }: FoundMismatch): readonly Plan[] {
-  const { plan } = evidence
-  return [...generateLineageSlices(evidence, mismatch)]
-    .filter(({ length }) => length <= Math.min(LINEAGE_STEPS_MAX, 0.8 * plan.steps.length))
-    .map((steps) => ({ ...plan, steps }))
-}
 
 function guessSlices(steps: Plan['steps'], mismatch: Mismatch): readonly Plan['steps'][] {
   if (mismatch.stepIndex === undefined) return [...generateStateSlices(steps, mismatch)]

@@ -51,7 +51,7 @@ export async function replaceParts(search: Search, options: ReplaceOptions): Pro
     if (plan === original && !(await options.accepts(planWith([])))) return
     const parts = stretches.flat()
     const withTwins = parts.filter((part) => hasStep(part, twins))
-    if ((await search.first([planWith([]), planWith(withTwins)])) !== undefined) return
+    if (await search.attempt(planWith([]), planWith(withTwins))) return
     // The sweep starts at the end of its list, so it keeps the latest part of the history that will do.
     await minimizeByChunks(search, parts.toReversed(), planWith)
     if (search.plan.steps.length >= plan.steps.length) return
@@ -59,9 +59,8 @@ export async function replaceParts(search: Search, options: ReplaceOptions): Pro
 }
 
 async function tryShortSlices(search: Search, slices: readonly Plan['steps'][]): Promise<boolean> {
-  const { plan } = search
-  const short = slices.filter(({ length }) => length * PARTS_PER_ROUND <= plan.steps.length)
-  return (await search.first(short.map((steps) => ({ ...plan, steps })))) !== undefined
+  const short = slices.filter(({ length }) => length * PARTS_PER_ROUND <= search.plan.steps.length)
+  return (await search.firstSteps(short)) !== undefined
 }
 
 /** Most steps must be replaceable, and a stretch of a single write has nothing to gain. */

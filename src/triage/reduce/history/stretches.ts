@@ -3,11 +3,15 @@ import { isCopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { readEffects } from '../../../sql/effects.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
-import { splitStatements } from '../../../sql/split.js'
 import { changesRows } from '../../../sql/statement-classes.js'
-import { controlsTransaction, isRead, statementKind } from '../../../sql/statement-kind.js'
+import {
+  controlsTransaction,
+  isRead,
+  listStatementKinds,
+  statementKind,
+} from '../../../sql/statement-kind.js'
 import { readTarget } from '../../../sql/statement-target.js'
-import { getStepSql, groupByTransaction } from '../plans/transactions.js'
+import { getStepSql, groupByTransaction, listTexts } from '../plans/transactions.js'
 
 /** A statement's change to a table. */
 export interface TableWrite {
@@ -75,7 +79,8 @@ function* listRanges(steps: readonly Step[]): Generator<readonly [start: number,
     // It sees other rows than the sessions that run meanwhile.
     const isOverlapped = group.length < end - start
     for (const at of group)
-      if (isOverlapped || listKinds(steps[at] as Step).some(controlsTransaction)) staying.add(at)
+      if (isOverlapped || listStatementKinds(getStepSql(steps[at])).some(controlsTransaction))
+        staying.add(at)
   }
   for (let start = 0, end = 1; start < steps.length; start = end, end += 1) {
     let stays = false
@@ -125,12 +130,4 @@ function toTableKey(table: string): string {
   return significantTokens(table)
     .map(({ text }) => normalizeIdentifier(text))
     .join('')
-}
-
-function listTexts(step: Step): readonly string[] {
-  return splitStatements(getStepSql(step)).map(({ text }) => text)
-}
-
-function listKinds(step: Step): readonly string[] {
-  return listTexts(step).map(statementKind)
 }

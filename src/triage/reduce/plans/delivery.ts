@@ -63,7 +63,7 @@ const SIMPLIFICATIONS: readonly { readonly what: string; readonly change: Change
   { what: 'without its PostgreSQL variant', change: dropPostgresVariant },
   { what: 'without idle time', change: dropWireOption('idleMs') },
   { what: 'with the usual COPY syntax', change: dropWireOption('syntax') },
-  { what: 'without @waits', change: dropWaits },
+  { what: 'without @waits', change: ({ waits, ...statement }) => statement },
   { what: 'without @protocol', change: ({ protocolTest, ...statement }) => statement },
   { what: 'as a simple query with literals', change: toSimpleWithLiterals },
   { what: 'without parameters', change: inlineParameters },
@@ -160,10 +160,6 @@ function dropPostgresVariant(statement: Statement, session?: SessionSpec): State
   if (statement.isOriginal) return dropOriginal(statement)
   const { postgres: _, ...one } = statement
   return session?.driver ? statement : one
-}
-
-function dropWaits({ waits, ...statement }: Statement): Statement {
-  return statement
 }
 
 function dropSameLabel({ same, ...statement }: Statement): Statement {

@@ -1,7 +1,7 @@
 import type { Case } from '../../../core/case.js'
 import { type Plan, statementsOf } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
-import { splitStatements } from '../../../sql/split.js'
+import { splitTexts } from '../../../sql/split.js'
 
 /**
  * Returns a filter that rejects candidates which send DuckDB's translation of a statement to PostgreSQL. There it means
@@ -21,8 +21,4 @@ export function createDialectFilter(
 
 function findPostgresTexts(plan: Plan): readonly string[] {
   return statementsOf(plan).flatMap(({ sql, postgres = sql }) => splitTexts(postgres))
-}
-
-function splitTexts(sql: string): readonly string[] {
-  return splitStatements(sql).map(({ text }) => text)
 }

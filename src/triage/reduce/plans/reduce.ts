@@ -1,10 +1,10 @@
 import type { Case } from '../../../core/case.js'
 import { type Plan, statementAt } from '../../../core/plan.js'
 import { usesSecondLogin } from '../../../core/tenants.js'
-import { splitStatements } from '../../../sql/split.js'
+import { splitTexts } from '../../../sql/split.js'
 import { simplifyBetween, simplifyDelivery } from './delivery.js'
 import { INSIDE_PHASES } from './inside/inside.js'
-import { extractPlans, listFinalCandidates } from './removals.js'
+import { listFinalCandidates } from './removals.js'
 import { type ReduceOptions, Search, type StillFails } from './search.js'
 import { reduceSpelling } from './spelling.js'
 import {
@@ -145,9 +145,8 @@ async function reduceAll(search: Search, options: ReduceOptions): Promise<void> 
  */
 async function removeOne(search: Search, options: ReduceOptions): Promise<void> {
   const { case: before } = search
-  while (
-    (await search.first(extractPlans(listFinalCandidates(before.plan, options)))) !== undefined
-  ) {
+  const listPlans = () => listFinalCandidates(before.plan, options).map(({ plan }) => plan)
+  while ((await search.first(listPlans())) !== undefined) {
     if (!options.isSound || (await options.isSound(search.case))) return
     search.returnTo(before)
   }
@@ -179,7 +178,7 @@ function listFailedRemovals(search: Search, options: ReduceOptions): readonly Fa
 async function reduceMultiStatements(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const { plan } = search
-    const all = splitStatements(statementAt(plan, index)?.sql ?? '').map(({ text }) => text)
+    const all = splitTexts(statementAt(plan, index)?.sql ?? '')
     if (all.length < 2) continue
     await minimizeByChunks(search, all, (kept) => replaceStepSql(plan, index, kept.join('; ')))
   }

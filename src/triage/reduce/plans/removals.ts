@@ -19,10 +19,6 @@ export function* listFinalCandidates(
   yield* listSessionMerges(plan)
   if (onlySteps) return
   yield* listSimplerModePlans(plan)
-  yield* labelInStatementRemovals(plan, grammar)
-}
-
-function* labelInStatementRemovals(plan: Plan, grammar: Grammar | undefined) {
   for (const { what, plan: shorter } of listInStatementRemovals(plan, grammar)) {
     // Quote a part that ends with a colon, because the report adds another one.
     yield { what: `without ${what.endsWith(':') ? `"${what}"` : what}`, plan: shorter }
@@ -55,8 +51,4 @@ function formatStepLabel(step: Step): string {
   if (step.kind === 'fault') return `@fault ${printFault(step.fault)}`
   if (step.kind !== 'statement') return `the ${step.kind} of session ${step.session}`
   return clipLine(step.statement.sql, TEXT_SHOWN_MAX)
-}
-
-export function* extractPlans(removals: Iterable<{ readonly plan: Plan }>): Generator<Plan> {
-  for (const { plan } of removals) yield plan
 }

@@ -92,9 +92,9 @@ export class Search {
 
   /**
    * Makes the first candidate that still fails the current case, and returns its position. Later
-   * candidates may be run speculatively.
+   * candidates may be run speculatively. One that could not be built is skipped.
    */
-  async first(candidates: Iterable<Plan>): Promise<number | undefined> {
+  async first(candidates: Iterable<Plan | undefined>): Promise<number | undefined> {
     const { workers = 1 } = this.options
     const batch: Candidate[] = []
     const drawn = this.draw(candidates, batch)
@@ -110,8 +110,19 @@ export class Search {
     }
   }
 
-  async attempt(candidate: Plan): Promise<boolean> {
-    return (await this.first([candidate])) !== undefined
+  async attempt(...candidates: readonly (Plan | undefined)[]): Promise<boolean> {
+    return (await this.first(candidates)) !== undefined
+  }
+
+  /** Like `first`, for plans that differ from the current one only in their steps. */
+  firstSteps(lists: Iterable<Plan['steps']>): Promise<number | undefined> {
+    const { plan } = this
+    return this.first(Iterator.from(lists).map((steps) => ({ ...plan, steps })))
+  }
+
+  /** Continues from the first candidate that still fails, until none does. */
+  async repeat(listCandidates: (plan: Plan) => Iterable<Plan | undefined>): Promise<void> {
+    while ((await this.first(listCandidates(this.plan))) !== undefined);
   }
 
   answerTo(plan: Plan): CandidateResult | undefined {
@@ -147,14 +158,18 @@ export class Search {
     }
   }
 
-  private *draw(candidates: Iterable<Plan>, waiting: readonly Candidate[]): Generator<Candidate> {
+  private *draw(
+    candidates: Iterable<Plan | undefined>,
+    waiting: readonly Candidate[],
+  ): Generator<Candidate> {
     let position = -1
     const drawn = new Set<string>()
     for (const candidate of candidates) {
       position += 1
-      const tidied = this.candidateOf(candidate)
-      if (!tidied || drawn.has(tidied.key)) continue
-      const { plan, key } = tidied
+      const plan = candidate && normalizePlan(candidate)
+      if (!plan || plan.steps.length === 0 || this.options.mayFail?.(plan) === false) continue
+      const key = hashCandidatePlan(plan)
+      if (this.passed.has(key) || drawn.has(key)) continue
       drawn.add(key)
       const asked = { position, key: this.round + key, case: { ...this.current, plan } }
       if (this.answerOf(asked.key)?.fails === false && this.charged.has(asked.key)) continue
@@ -166,14 +181,6 @@ export class Search {
       }
       yield asked
     }
-  }
-
-  /** Returns the tidied plan with its key, or undefined if it cannot fail or was accepted before. */
-  private candidateOf(plan: Plan): { readonly plan: Plan; readonly key: string } | undefined {
-    const tidied = normalizePlan(plan)
-    if (!tidied || tidied.steps.length === 0 || this.options.mayFail?.(tidied) === false) return
-    const key = hashCandidatePlan(tidied)
-    return this.passed.has(key) ? undefined : { plan: tidied, key }
   }
 
   private isSpent(waiting: readonly Candidate[]): boolean {

@@ -7,9 +7,10 @@ import {
   Sources,
   type StatementEffects,
 } from '../../../sql/dependence.js'
-import { splitStatements } from '../../../sql/split.js'
+import { splitTexts } from '../../../sql/split.js'
 import { controlsTransaction } from '../../../sql/statement-kind.js'
-import { dropEmptyTransactions } from './transactions.js'
+import { getSameLabel } from './tidy.js'
+import { dropEmptyTransactions, getStepSql } from './transactions.js'
 import { replaceSqlAndPruneParams } from './with-text.js'
 
 /** What the lexer finds in a step. No parser is needed, so this works for any SQL dialect. */
@@ -82,10 +83,10 @@ export function* generateStatementSlices(
   const names = addDependencies(readings, sought, ({ writes }) =>
     writes.slice(0, 1).map(({ name }) => name),
   )
-  const ofLast = new Set(about ? [] : batches.at(-1)?.map(textOf))
+  const ofLast = new Set(about ? [] : batches.at(-1)?.map(({ step }) => getStepSql(step)))
   const isNeeded = (one: StepInfo) => used(one).every((name) => names.has(name))
   const needed = readings.filter(isNeeded)
-  const writes = needed.filter((one) => !isSelect(one) || ofLast.has(textOf(one)))
+  const writes = needed.filter((one) => !isSelect(one) || ofLast.has(getStepSql(one.step)))
   const plain = writes.filter((one) => !isTransaction(one))
   for (const guess of [plain, ...[writes, needed].map(keepNonEmptyTransactions)]) {
     const kept = new Set(guess)
@@ -95,7 +96,7 @@ export function* generateStatementSlices(
 
 function splitStepByStatement(step: Step): readonly Step[] {
   if (step.kind !== 'statement') return [step]
-  return textsIn(step.statement.sql).map((text) => ({ ...step, statement: statement(text) }))
+  return splitTexts(step.statement.sql).map((text) => ({ ...step, statement: statement(text) }))
 }
 
 /**
@@ -110,9 +111,9 @@ function filterStepStatements(
   const isKept = batch.map((one) => kept.has(one))
   if (!isKept.includes(false)) return [step]
   if (!isKept.includes(true) || step.kind !== 'statement') return []
-  const part = (text: string) => textsIn(text).filter((_, at) => isKept[at])
+  const part = (text: string) => splitTexts(text).filter((_, at) => isKept[at])
   const { sql, postgres } = step.statement
-  if (postgres && textsIn(postgres).length !== batch.length) return [step]
+  if (postgres && splitTexts(postgres).length !== batch.length) return [step]
   const shorter = replaceSqlAndPruneParams(step.statement, part(sql).join('; '))
   const second = postgres && { postgres: part(postgres).join('; ') }
   return [{ ...step, statement: { ...shorter, ...second } }]
@@ -127,9 +128,7 @@ function collectCreatedNames(readings: readonly StepInfo[]): ReadonlySet<string>
   return new Set(readings.flatMap(({ statements }) => statements.flatMap(listCreated)))
 }
 
-const textsIn = (sql: string) => splitStatements(sql).map(({ text }) => text)
 const isSelect = ({ kind }: StepInfo) => kind === 'SELECT'
-const textOf = ({ step }: StepInfo) => (step.kind === 'statement' ? step.statement.sql : '')
 
 /**
  * Whether each guess keeps queries (which rarely affect later results) and transaction control
@@ -150,10 +149,7 @@ function isQuery({ kind, step }: StepInfo, last: StepInfo): boolean {
  * be compared.
  */
 function isSameStatement(one: Step, other: Step): boolean {
-  const [left, right] = [one, other].map((step) =>
-    step.kind === 'statement' ? step.statement.same : undefined,
-  )
-  return left !== undefined && left === right
+  return getSameLabel(one) !== undefined && getSameLabel(one) === getSameLabel(other)
 }
 
 /** Steps that open or close a session count too, because they end a transaction. */

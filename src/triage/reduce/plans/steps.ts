@@ -3,19 +3,19 @@ import { LOCATION } from '../../../core/mismatch-location.js'
 import type { Row } from '../../../core/outcome.js'
 import type { Plan, Step } from '../../../core/plan.js'
 import { controlsTransaction, statementKind } from '../../../sql/statement-kind.js'
-import { extractPlans, listSessionMerges } from './removals.js'
+import { listSessionMerges } from './removals.js'
 import { sliceToRow } from './row-slice.js'
 import type { ReduceOptions, Search } from './search.js'
 import { findSmallestSlice, generateDependencySlices, generateStatementSlices } from './slice.js'
 import { generateStateSlices } from './state-slice.js'
 import { minimizeByChunks } from './sweep.js'
-import { groupByTransaction } from './transactions.js'
+import { getStepSql, groupByTransaction } from './transactions.js'
 
 /** Faults make every candidate slow, so the case is first tried without any, then with fewer, and then with only the steps that came with them. */
 export async function reduceFaults(search: Search): Promise<void> {
   const { steps } = search.plan
   if (!hasFaultSteps({ steps })) return
-  await tryStepLists(search, [steps.filter(({ kind }) => kind !== 'fault')])
+  await search.firstSteps([steps.filter(({ kind }) => kind !== 'fault')])
   const { plan } = search
   const faults = plan.steps.filter(({ kind }) => kind === 'fault')
   if (faults.length === 0) return
@@ -23,7 +23,7 @@ export async function reduceFaults(search: Search): Promise<void> {
     ...plan,
     steps: plan.steps.filter((step) => step.kind !== 'fault' || kept.includes(step)),
   }))
-  await tryStepLists(search, [search.plan.steps.filter(({ session }) => session === FAULT_SESSION)])
+  await search.firstSteps([search.plan.steps.filter(({ session }) => session === FAULT_SESSION)])
 }
 
 export async function reduceSessions(search: Search): Promise<void> {
@@ -32,9 +32,7 @@ export async function reduceSessions(search: Search): Promise<void> {
     const names = new Set(kept.map(({ name }) => name))
     return { ...plan, steps: plan.steps.filter((step) => names.has(step.session)) }
   })
-  for (let again = true; again;) {
-    again = (await search.first(extractPlans(listSessionMerges(search.plan)))) !== undefined
-  }
+  await search.repeat((merged) => listSessionMerges(merged).map((one) => one.plan))
 }
 
 /**
@@ -51,11 +49,7 @@ export async function cutToMismatch(
   const { stepIndex, summary } = mismatch
   const isOfStep = stepIndex !== undefined
   const upToIt = isOfStep ? plan.steps.slice(0, stepIndex + 1) : plan.steps
-  const own = upToIt.filter(
-    (step) =>
-      step.kind !== 'statement' ||
-      (step.statement.combination?.number ?? combination) === combination,
-  )
+  const own = keepOwnSteps(upToIt, combination)
   const ofOwner =
     combination === undefined
       ? []
@@ -66,9 +60,9 @@ export async function cutToMismatch(
     ...generateStatementSlices(upToIt, isOfStep ? undefined : summary),
     upToIt,
   ]
-  await tryStepLists(search, guesses)
+  await search.firstSteps(guesses)
   const slices = isOfStep ? [] : [...generateStateSlices(search.plan.steps, mismatch)]
-  await tryStepLists(search, slices)
+  await search.firstSteps(slices)
   return isOfStep && search.plan.steps.length <= upToIt.length
 }
 
@@ -83,14 +77,14 @@ export function guessStepsOfRow(steps: readonly Step[], row: Row | undefined): (
 /** The failing step is usually the last, so the smallest dependency guess comes first. */
 export async function reduceEnds(search: Search, isCut: boolean): Promise<void> {
   const likely = findSmallestSlice(search.plan.steps)
-  if (likely) await tryStepLists(search, [likely])
+  if (likely) await search.firstSteps([likely])
   if (!isCut) await trimTrailingSteps(search)
-  await tryStepLists(search, generateDependencySlices(search.plan.steps))
+  await search.firstSteps(generateDependencySlices(search.plan.steps))
 }
 
 export async function reduceActions(search: Search): Promise<void> {
   const { steps } = search.plan
-  await tryStepLists(search, [
+  await search.firstSteps([
     steps.filter(({ kind }) => kind === 'statement'),
     steps.filter(({ kind }) => kind !== 'cancel'),
     ...search.plan.sessions.map(({ name }) =>
@@ -119,22 +113,12 @@ export async function removeUnneededSteps(search: Search): Promise<void> {
   await minimizeByChunks(search, plan.steps, (steps) => ({ ...plan, steps }))
 }
 
-async function tryStepLists(search: Search, lists: Iterable<readonly Step[]>): Promise<void> {
-  const { plan } = search
-  await search.first(mapIterable(lists, (steps) => ({ ...plan, steps })))
-}
-
-function* mapIterable<A, B>(items: Iterable<A>, change: (item: A) => B): Generator<B> {
-  for (const item of items) yield change(item)
-}
-
 /** Removes steps from the end, starting with half of them, until the last step is needed for the failure. */
 async function trimTrailingSteps(search: Search): Promise<void> {
   for (let size = Math.ceil(search.plan.steps.length / 2); size >= 1;) {
-    const { plan } = search
+    const { steps } = search.plan
     const sizes = listHalvedSizes(size)
-    const shorter = mapIterable(sizes, (cut) => ({ ...plan, steps: plan.steps.slice(0, -cut) }))
-    const found = await search.first(shorter)
+    const found = await search.firstSteps(sizes.values().map((cut) => steps.slice(0, -cut)))
     if (found === undefined) return
     size = Math.min(sizes[found] ?? 1, Math.max(1, Math.floor(search.plan.steps.length / 2)))
   }
@@ -154,7 +138,7 @@ async function dropTransactions(search: Search): Promise<void> {
     const isWithin = (_: Step, at: number) => at >= index && at <= end
     const whole = steps.filter((step, at) => !(isWithin(step, at) && step.session === session))
     const unwrapped = steps.filter((_, at) => at !== index && at !== end)
-    await tryStepLists(search, [whole, unwrapped])
+    await search.firstSteps([whole, unwrapped])
   }
 }
 
@@ -163,20 +147,13 @@ async function dropTransactions(search: Search): Promise<void> {
  * there or it never ends.
  */
 function findTransactionEnd(steps: readonly Step[], begin: number): number | undefined {
-  const first = steps[begin]
-  if (!first || getStepStatementKind(first) !== 'BEGIN') return undefined
+  const kindAt = (at: number): string => statementKind(getStepSql(steps[at]))
+  if (kindAt(begin) !== 'BEGIN') return undefined
   const end = steps.findIndex(
-    (step, at) =>
-      at > begin &&
-      step.session === first.session &&
-      controlsTransaction(getStepStatementKind(step)),
+    ({ session }, at) =>
+      at > begin && session === steps[begin]?.session && controlsTransaction(kindAt(at)),
   )
-  const last = steps[end]
-  return last && getStepStatementKind(last) !== 'BEGIN' ? end : undefined
-}
-
-function getStepStatementKind(step: Step): string {
-  return step.kind === 'statement' ? statementKind(step.statement.sql) : ''
+  return end >= 0 && kindAt(end) !== 'BEGIN' ? end : undefined
 }
 
 /**
@@ -184,18 +161,13 @@ function getStepStatementKind(step: Step): string {
  * next to others of their session.
  */
 export async function simplifySchedule(search: Search): Promise<void> {
-  for (let again = true; again && !search.isStopped;) {
-    const { plan } = search
+  await search.repeat((plan) => {
     const before = countSessionSwitches(plan.steps)
-    if (before < plan.sessions.length) return
-    again = (await search.first(listSimplerSchedules(plan, before))) !== undefined
-  }
-}
-
-function* listSimplerSchedules(plan: Plan, before: number): Generator<Plan> {
-  for (const steps of listReorderings(plan)) {
-    if (countSessionSwitches(steps) < before) yield { ...plan, steps }
-  }
+    if (search.isStopped || before < plan.sessions.length) return []
+    return listReorderings(plan)
+      .filter((steps) => countSessionSwitches(steps) < before)
+      .map((steps) => ({ ...plan, steps }))
+  })
 }
 
 function* listReorderings({ sessions, steps }: Plan): Generator<readonly Step[]> {
@@ -227,4 +199,12 @@ function splitIntoSessionBlocks(steps: readonly Step[]): readonly (readonly Step
 
 function countSessionSwitches(steps: readonly Step[]): number {
   return Math.max(0, splitIntoSessionBlocks(steps).length - 1)
+}
+
+/** Drops the statements of the other combinations. */
+export function keepOwnSteps(steps: readonly Step[], number: number | undefined): readonly Step[] {
+  return steps.filter(
+    (step) =>
+      step.kind !== 'statement' || (step.statement.combination?.number ?? number) === number,
+  )
 }

@@ -28,19 +28,14 @@ function dropRedundantSessionSteps(steps: readonly Step[]): readonly Step[] | un
 }
 
 function dropUnpairedLabels(steps: readonly Step[]): readonly Step[] {
-  const counts = new Map<string, number>()
-  for (const step of steps) {
-    const name = getSameLabel(step)
-    if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + 1)
-  }
+  const byLabel = Map.groupBy(steps, getSameLabel)
   return steps.map((step) => {
-    const name = getSameLabel(step)
-    if (step.kind !== 'statement' || name === undefined || counts.get(name) !== 1) return step
+    if (step.kind !== 'statement' || step.statement.same === undefined) return step
     const { same, ...statement } = step.statement
-    return { ...step, statement }
+    return byLabel.get(same)?.length === 1 ? { ...step, statement } : step
   })
 }
 
-function getSameLabel(step: Step): string | undefined {
+export function getSameLabel(step: Step): string | undefined {
   return step.kind === 'statement' ? step.statement.same : undefined
 }

@@ -1,9 +1,10 @@
 import type { Step } from '../../../core/plan.js'
+import { splitTexts } from '../../../sql/split.js'
 import { isCommitOrRollback, listStatementKinds } from '../../../sql/statement-kind.js'
 
 /** The step's SQL, or an empty string if it is not a statement. */
-export function getStepSql(step: Step): string {
-  return step.kind === 'statement' ? step.statement.sql : ''
+export function getStepSql(step: Step | undefined): string {
+  return step?.kind === 'statement' ? step.statement.sql : ''
 }
 
 /** Groups the indexes of the steps: one group for each transaction, and one for each step outside of any. */
@@ -30,4 +31,8 @@ export function dropEmptyTransactions(steps: readonly Step[]): readonly Step[] {
   )
   const dropped = new Set(empty.flat())
   return steps.filter((_, at) => !dropped.has(at))
+}
+
+export function listTexts(step: Step): readonly string[] {
+  return splitTexts(getStepSql(step))
 }

@@ -21,20 +21,16 @@ export function replaceStepSql(
   )
 }
 
-const NUMBERED = /^\$(\d+)$/
+const NUMBERED = /^\$\d+$/
 
 /** Replaces a statement's SQL, dropping the parameters that are no longer used and renumbering the rest. */
 export function replaceSqlAndPruneParams(statement: Statement, sql: string): Statement {
   const { params } = statement
   if (params.length === 0) return { ...statement, sql }
-  const tokens = tokenize(sql)
+  const parameters = tokenize(sql).filter(({ kind }) => kind === 'parameter')
   // The meaning of `?` depends on the parameters before it, so do not renumber.
-  if (tokens.some(({ kind, text }) => kind === 'parameter' && !NUMBERED.test(text))) {
-    return { ...statement, sql }
-  }
-  const named = tokens.flatMap(({ kind, text }) =>
-    kind === 'parameter' ? parseParameterNumber(text) : [],
-  )
+  if (parameters.some(({ text }) => !NUMBERED.test(text))) return { ...statement, sql }
+  const named = parameters.map(({ text }) => Number(text.slice(1)))
   const kept = params.flatMap((_, index) => (named.includes(index + 1) ? [index + 1] : []))
   if (kept.length === params.length) return { ...statement, sql }
   return {
@@ -42,9 +38,4 @@ export function replaceSqlAndPruneParams(statement: Statement, sql: string): Sta
     sql: replaceNumbered(sql, (number) => `$${kept.indexOf(number) + 1}`),
     params: kept.flatMap((number) => params[number - 1] ?? []),
   }
-}
-
-function parseParameterNumber(text: string): readonly number[] {
-  const digits = NUMBERED.exec(text)?.[1]
-  return digits === undefined ? [] : [Number(digits)]
 }

@@ -6,7 +6,7 @@ import type { Search } from '../search.js'
 import { minimizeByChunks } from '../sweep.js'
 import { replaceSqlAndPruneParams } from '../with-text.js'
 import { applyEditsAndFormat } from './edits.js'
-import { buildItemRemovalEdits, type PruneEdits, pruneColumnMentions } from './prune.js'
+import { buildItemRemovalEdits, type PruneEdits, pruneColumnMentions, pruneParts } from './prune.js'
 import {
   type CreatedColumn,
   type CreatedRelation,
@@ -139,11 +139,8 @@ function buildColumnDropEdits(statement: SyntaxNode, tree: SyntaxTree, drop: Dro
 function buildCreateTableEdits(create: SyntaxNode, tree: SyntaxTree, { names }: Drop): PruneEdits {
   const list = listIn(create)
   if (!list) return []
-  const inner = list.children.map((element): PruneEdits => {
+  return pruneParts(list, tree, (element) => {
     const column = parseColumnDefinition(tree, element)
     return column && names.has(column.name) ? 'gone' : pruneColumnMentions(element, tree, names)
   })
-  const kept = list.children.filter((_, index) => inner[index] !== 'gone')
-  const left = inner.flatMap((edits) => (edits === 'gone' ? [] : edits))
-  return kept.length === 0 ? 'gone' : [...left, ...buildItemRemovalEdits(list, kept, tree)]
 }

@@ -1,4 +1,7 @@
 import { tokenize } from '../../../../sql/lexer.js'
+import type { SyntaxTree } from '../../../../sql/peg/parse.js'
+import type { TokenRange } from '../../../../sql/peg/tree.js'
+import { getCharacterRange } from '../../../../sql/peg/tree.js'
 import { applyTextEdits, type TextEdit } from '../../../../sql/text-edits.js'
 
 /** Applies the edits and normalizes whitespace. */
@@ -26,4 +29,8 @@ export function formatSqlOnOneLine(sql: string): string {
     hasGap = false
   }
   return text
+}
+
+export function replaceRange(tree: SyntaxTree, range: TokenRange, text = ''): TextEdit {
+  return { ...getCharacterRange(tree, range), text }
 }

@@ -2,17 +2,11 @@ import type { Plan } from '../../../../core/plan.js'
 import { numberPositionalParameters, replaceNumbered } from '../../../../sql/parameters.js'
 import type { Grammar } from '../../../../sql/peg/grammar.js'
 import type { SyntaxNode, SyntaxTree } from '../../../../sql/peg/parse.js'
-import {
-  getCharacterRange,
-  lastName,
-  listIn,
-  nodeOf,
-  nodesOf,
-  textOf,
-} from '../../../../sql/peg/tree.js'
+import { lastName, listIn, nodeOf, nodesOf, textOf } from '../../../../sql/peg/tree.js'
+import type { TextEdit } from '../../../../sql/text-edits.js'
 import type { Search } from '../search.js'
 import { replaceStepSql } from '../with-text.js'
-import { applyEditsAndFormat } from './edits.js'
+import { applyEditsAndFormat, replaceRange } from './edits.js'
 import {
   type CreatedColumn,
   type CreatedRelation,
@@ -21,12 +15,6 @@ import {
   parseSteps,
 } from './shapes.js'
 
-export async function inlineQueries(search: Search, grammar: Grammar): Promise<void> {
-  for (let wasInlined = true; wasInlined;) {
-    wasInlined = (await search.first(listInlinedPlans(search.plan, grammar))) !== undefined
-  }
-}
-
 export async function inlineTables(search: Search, grammar: Grammar): Promise<void> {
   const parsed = parseSteps(search.plan, grammar)
   for (const shape of listCreatedRelations(parsed)) {
@@ -34,7 +22,7 @@ export async function inlineTables(search: Search, grammar: Grammar): Promise<vo
   }
 }
 
-function* listInlinedPlans(plan: Plan, grammar: Grammar): Generator<Plan> {
+export function* listInlinedQueries(plan: Plan, grammar: Grammar): Generator<Plan> {
   const parsed = parseSteps(plan, grammar)
   for (const [index, tree] of parsed) {
     for (const statement of tree.statements) {
@@ -62,8 +50,9 @@ function* inlineView(
   if (!name || !query || nodeOf(view, 'InsertColumnList')) return
   let changed: Plan | undefined = plan
   for (const [at, other] of parsed) {
-    const sql = replaceTable(other, lastName(tree, name), `(${textOf(tree, query)})`)
-    if (at !== index && sql !== undefined) changed = changed && replaceStepSql(changed, at, sql)
+    const edits = replaceUses(other, lastName(tree, name), `(${textOf(tree, query)})`)
+    if (at !== index && edits.length > 0)
+      changed &&= replaceStepSql(changed, at, applyEditsAndFormat(other.sql, edits))
   }
   if (changed !== plan && changed) yield { ...changed, steps: changed.steps.toSpliced(index, 1) }
 }
@@ -76,16 +65,9 @@ function* inlineCte(plan: Plan, { index, tree, statement }: Found): Generator<Pl
     const name = cte && nodeOf(cte, 'ColIdOrString')
     const query = cte && nodeOf(cte, 'SelectStatementInternal')
     if (!name || !query || nodeOf(cte, 'InsertColumnList') || nodeOf(clause, 'Recursive')) continue
-    const without = [{ ...getCharacterRange(tree, clause), text: '' }]
-    const uses = usesOf(tree, lastName(tree, name)).map((use) => ({
-      ...getCharacterRange(tree, use),
-      text: formatAliasedSubquery(tree, use, `(${textOf(tree, query)})`),
-    }))
-    const changed = replaceStepSql(
-      plan,
-      index,
-      applyEditsAndFormat(tree.sql, [...without, ...uses]),
-    )
+    const uses = replaceUses(tree, lastName(tree, name), `(${textOf(tree, query)})`)
+    const sql = applyEditsAndFormat(tree.sql, [replaceRange(tree, clause), ...uses])
+    const changed = replaceStepSql(plan, index, sql)
     if (changed && uses.length > 0) yield changed
   }
 }
@@ -142,10 +124,9 @@ function substituteRows(
   const names = table.columns.map(({ name }) => name).join(', ')
   const values = rows.map((row) => `(${row.join(', ')})`).join(', ')
   const query = `(VALUES ${values}) ${table.name}(${names})`
-  return [
-    substituteSingleRow(last, table, rows),
-    replaceTable(last, table.name, query, 'is named'),
-  ].flatMap((sql) => sql ?? [])
+  const edits = usesOf(last, table.name).map((use) => replaceRange(last, use, query))
+  if (edits.length === 0) return []
+  return [substituteSingleRow(last, table, rows) ?? [], applyEditsAndFormat(last.sql, edits)].flat()
 }
 
 /**
@@ -173,22 +154,19 @@ function substituteSingleRow(
   )
   const edits = columns.flatMap((column) => {
     const at = table.columns.findIndex(({ name }) => name === lastName(tree, column))
-    const text = textOf(tree, column) === '*' && !isCounted(tree, column) ? row.join(', ') : row[at]
-    return text === undefined ? [] : [{ ...getCharacterRange(tree, column), text }]
+    const isCounted = tree.tokens[column.start - 1]?.text === '('
+    const text = textOf(tree, column) === '*' && !isCounted ? row.join(', ') : row[at]
+    return text === undefined ? [] : replaceRange(tree, column, text)
   })
-  return applyEditsAndFormat(tree.sql, [...edits, { ...getCharacterRange(tree, from), text: '' }])
+  return applyEditsAndFormat(tree.sql, [...edits, replaceRange(tree, from)])
 }
 
-function isCounted({ tokens }: SyntaxTree, star: SyntaxNode): boolean {
-  return tokens[star.start - 1]?.text === '('
-}
-
-function replaceTable(tree: SyntaxTree, name: string, query: string, isNamed?: 'is named') {
-  const edits = usesOf(tree, name).map((use) => ({
-    ...getCharacterRange(tree, use),
-    text: isNamed ? query : formatAliasedSubquery(tree, use, query),
-  }))
-  return edits.length === 0 ? undefined : applyEditsAndFormat(tree.sql, edits)
+/** The subquery gets the alias of each table reference that it replaces, or else the table's name. */
+function replaceUses(tree: SyntaxTree, name: string, query: string): readonly TextEdit[] {
+  return usesOf(tree, name).map((use) => {
+    const alias = nodeOf(use, 'TableAlias')
+    return replaceRange(tree, use, `${query} ${alias ? textOf(tree, alias) : name}`)
+  })
 }
 
 function usesOf(tree: SyntaxTree, name: string): readonly SyntaxNode[] {
@@ -200,42 +178,20 @@ function usesOf(tree: SyntaxTree, name: string): readonly SyntaxNode[] {
     })
 }
 
-/** Gives a subquery the alias of the table reference that it replaces, or else the table's name. */
-function formatAliasedSubquery(tree: SyntaxTree, use: SyntaxNode, query: string): string {
-  const alias = nodeOf(use, 'TableAlias')
-  const table = nodeOf(use, 'BaseTableName')
-  return `${query} ${alias ? textOf(tree, alias) : table ? lastName(tree, table) : ''}`
-}
-
 /** Replaces EXECUTE with the prepared statement and its arguments, and removes PREPARE and DEALLOCATE. */
-export async function inlinePrepared(search: Search, grammar: Grammar): Promise<void> {
-  for (let wasInlined = true; wasInlined;) {
-    wasInlined = (await search.first(listInlinedPrepared(search.plan, grammar))) !== undefined
-  }
-}
-
-function* listInlinedPrepared(plan: Plan, grammar: Grammar): Generator<Plan> {
+export function* listInlinedPrepared(plan: Plan, grammar: Grammar): Generator<Plan> {
   const parsed = parseSteps(plan, grammar)
   for (const tree of parsed.values()) {
     const prepare = matchSingleStatement(tree, 'PrepareStatement')
     const body = prepare?.children.find(({ rule }) => rule === 'Statement')
     if (prepare && body)
-      yield inlinePreparedStatement(
-        plan,
-        { name: readIdentifierName(prepare, tree), body: textOf(tree, body) },
-        parsed,
-      )
+      yield inlinePrepared(plan, [readIdentifierName(prepare, tree), textOf(tree, body)], parsed)
   }
 }
 
-interface Prepared {
-  readonly name: string
-  readonly body: string
-}
-
-function inlinePreparedStatement(
+function inlinePrepared(
   plan: Plan,
-  { name, body }: Prepared,
+  [name, body]: readonly [name: string, body: string],
   parsed: ReadonlyMap<number, SyntaxTree>,
 ): Plan {
   const gone = new Set<number>()
@@ -249,13 +205,7 @@ function inlinePreparedStatement(
     )
     if (!use || readIdentifierName(use, tree) !== name) continue
     if (use.rule !== 'ExecuteStatement') gone.add(index)
-    else
-      changed =
-        replaceStepSql(
-          changed,
-          index,
-          substituteArguments(body, listExecuteArguments(use, tree)),
-        ) ?? changed
+    else changed = replaceStepSql(changed, index, substituteArguments(body, use, tree)) ?? changed
   }
   return { ...changed, steps: changed.steps.filter((_, index) => !gone.has(index)) }
 }
@@ -275,11 +225,8 @@ function readIdentifierName(node: SyntaxNode, tree: SyntaxTree): string {
   return name ? lastName(tree, name) : ''
 }
 
-function listExecuteArguments(execute: SyntaxNode, tree: SyntaxTree): readonly string[] {
+function substituteArguments(body: string, execute: SyntaxNode, tree: SyntaxTree): string {
   const list = listIn(nodeOf(execute, 'TableFunctionArguments'))
-  return (list?.children ?? []).map((item) => textOf(tree, item))
-}
-
-function substituteArguments(body: string, values: readonly string[]): string {
+  const values = (list?.children ?? []).map((item) => textOf(tree, item))
   return replaceNumbered(numberPositionalParameters(body), (number) => values[number - 1])
 }

@@ -1,15 +1,15 @@
 import { mapStatements, type Plan, statementAt } from '../../../../core/plan.js'
 import type { Grammar } from '../../../../sql/peg/grammar.js'
 import { parseText, type SyntaxTree } from '../../../../sql/peg/parse.js'
-import { getCharacterRange, listIn, nodeOf, nodesOf, textOf } from '../../../../sql/peg/tree.js'
+import { listIn, nodeOf, nodesOf, textOf } from '../../../../sql/peg/tree.js'
 import type { Search } from '../search.js'
 import { minimizeByChunks } from '../sweep.js'
 import { replaceStepSql } from '../with-text.js'
 import { listColumnRemovals, reduceColumns } from './columns.js'
 import { listCopyRowRemovals, reduceCopiedRows, reduceInsertedRows } from './copied-rows.js'
-import { applyEditsAndFormat, formatSqlOnOneLine } from './edits.js'
+import { applyEditsAndFormat, formatSqlOnOneLine, replaceRange } from './edits.js'
 import { listRemovableGroups } from './groups.js'
-import { inlinePrepared, inlineQueries, inlineTables } from './inline.js'
+import { inlineTables, listInlinedPrepared, listInlinedQueries } from './inline.js'
 import { minimizeCounts, shortenStrings, simplifyLiterals } from './literals.js'
 import { renameAll } from './names.js'
 import { listReplacementSites, replaceInsertQueries } from './replacements.js'
@@ -32,8 +32,8 @@ export const INSIDE_PHASES: readonly InsidePhase[] = [
   async (search) => void (await search.attempt(normalizeWhitespace(search.plan))),
   (search) => reduceCopiedRows(search),
   (search) => reduceInsertedRows(search),
-  requireGrammar(inlinePrepared),
-  requireGrammar(inlineQueries),
+  requireGrammar((search, grammar) => search.repeat((plan) => listInlinedPrepared(plan, grammar))),
+  requireGrammar((search, grammar) => search.repeat((plan) => listInlinedQueries(plan, grammar))),
   requireGrammar(reduceColumns),
   renameAll,
   requireGrammar(replaceInsertSelects),
@@ -102,27 +102,19 @@ async function reduceText(search: Search, index: number, grammar: Grammar | unde
 
 /** Replaces an expression, a query or a FROM item with one of its parts. */
 async function simplifyText(search: Search, index: number, grammar: Grammar): Promise<void> {
-  const placesIn = memoizeLast((sql) => {
+  const listSites = memoizeLast((sql) => {
     const tree = parseText(sql, grammar)
-    return (
-      tree && {
-        tree,
-        places: listReplacementSites(tree),
-        isSensible: buildSanityCheck(tree, grammar),
-      }
+    if (!tree) return []
+    const isSensible = buildSanityCheck(tree, grammar)
+    return listReplacementSites(tree).map(
+      (edits) => () => edits.map((edit) => applyEditsAndFormat(sql, [edit])).filter(isSensible),
     )
   })
   for (let at = 0; !search.isStopped; at += 1) {
     const { plan } = search
-    const sql = statementAt(plan, index)?.sql
-    const { tree, places, isSensible } = (sql === undefined ? undefined : placesIn(sql)) ?? {}
-    const place = places?.[at]
-    if (!place || !tree || !isSensible) return
-    const plans = place.flatMap((edit) => {
-      const plainer = applyEditsAndFormat(tree.sql, [edit])
-      return isSensible(plainer) ? (replaceStepSql(plan, index, plainer) ?? []) : []
-    })
-    await search.first(plans)
+    const texts = listSites(statementAt(plan, index)?.sql ?? '')[at]?.()
+    if (!texts) return
+    await search.first(texts.map((sql) => replaceStepSql(plan, index, sql)))
   }
 }
 
@@ -144,10 +136,8 @@ export function* listInStatementRemovals(plan: Plan, grammar: Grammar | undefine
 
 /** Replaces `SELECT * FROM t` with `SELECT c FROM t` if c is the only column. */
 async function expandSingleColumnStars(search: Search, grammar: Grammar): Promise<void> {
-  for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
-    const plan = expandStar(search.plan, index, grammar)
-    if (plan) await search.attempt(plan)
-  }
+  for (let index = search.plan.steps.length - 1; index >= 0; index -= 1)
+    await search.attempt(expandStar(search.plan, index, grammar))
 }
 
 function expandStar(plan: Plan, index: number, grammar: Grammar): Plan | undefined {
@@ -157,11 +147,8 @@ function expandStar(plan: Plan, index: number, grammar: Grammar): Plan | undefin
   const stars = (tree?.statements ?? []).flatMap((one) => nodesOf(one, 'TargetList'))
   const star = stars.find((list) => tree && textOf(tree, list) === '*')
   if (!tree || !star || column === undefined) return undefined
-  return replaceStepSql(
-    plan,
-    index,
-    applyEditsAndFormat(tree.sql, [{ ...getCharacterRange(tree, star), text: column }]),
-  )
+  const sql = applyEditsAndFormat(tree.sql, [replaceRange(tree, star, column)])
+  return replaceStepSql(plan, index, sql)
 }
 
 function findSoleColumnName(

@@ -180,8 +180,7 @@ export async function minimizeCounts(search: Search): Promise<void> {
     let [enough, tooFew] = [Number(token.text), 1]
     while (enough - tooFew > 1) {
       const middle = Math.floor((enough + tooFew) / 2)
-      const plan = planWith(String(middle))
-      if (plan && (await search.attempt(plan))) enough = middle
+      if (await search.attempt(planWith(String(middle)))) enough = middle
       else tooFew = middle
     }
   })

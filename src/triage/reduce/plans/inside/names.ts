@@ -1,4 +1,4 @@
-import { mapStatements, type Plan, type Step } from '../../../../core/plan.js'
+import { mapStatements, type Plan, type Step, statementsOf } from '../../../../core/plan.js'
 import { normalizeIdentifier } from '../../../../sql/identifiers.js'
 import { isKeyword } from '../../../../sql/keywords.js'
 import { type Token, tokenize } from '../../../../sql/lexer.js'
@@ -24,7 +24,7 @@ export async function renameAll(search: Search, grammar: Grammar | undefined): P
   const renames = buildRenameMap(search.plan, grammar)
   if (renames.size === 0 || (await search.attempt(applyRenames(search.plan, renames)))) return
   for (const [from, to] of renames) {
-    const isTaken = [...collectPlanNames(search.plan)].includes(to)
+    const isTaken = collectNames(search.plan).includes(to)
     if (!isTaken) await search.attempt(applyRenames(search.plan, new Map([[from, to]])))
   }
 }
@@ -54,9 +54,10 @@ function buildRenameMap(plan: Plan, grammar: Grammar): ReadonlyMap<string, strin
   for (const tree of parseSteps(plan, grammar).values()) {
     for (const statement of tree.statements) collectDefinedNames(statement, tree, defined)
   }
-  for (const name of collectPostgresNames(plan)) defined.delete(name)
+  // A statement's PostgreSQL variant is never changed, so its names are kept.
+  for (const name of collectNames(plan, 'postgres')) defined.delete(name)
   for (const name of plan.volatileColumns ?? []) defined.delete(name)
-  const taken = new Set([...collectPlanNames(plan)].filter((name) => !defined.has(name)))
+  const taken = new Set(collectNames(plan).filter((name) => !defined.has(name)))
   const renames = new Map<string, string>()
   for (const [name, kind] of defined) {
     const short = pickUnusedName(LETTERS[kind], taken)
@@ -120,26 +121,9 @@ function mayBeRenamed(name: string, defined: ReadonlyMap<string, NameKind>): boo
   return !defined.has(name) && !isKeyword(name) && !name.startsWith('${')
 }
 
-/** Names in a statement's PostgreSQL variant are kept, because that text is never changed. */
-function collectPostgresNames({ steps }: Plan): ReadonlySet<string> {
-  const texts = steps.flatMap((step) =>
-    step.kind === 'statement' ? [step.statement.postgres ?? ''] : [],
-  )
-  return new Set(
-    texts.flatMap((text) => [...tokenize(text)].flatMap((one) => readTokenName(one) ?? [])),
-  )
-}
-
-function collectPlanNames({ steps }: Plan): ReadonlySet<string> {
-  const names = new Set<string>()
-  for (const step of steps) {
-    if (step.kind !== 'statement') continue
-    for (const token of tokenize(step.statement.sql)) {
-      const name = readTokenName(token)
-      if (name !== undefined) names.add(name)
-    }
-  }
-  return names
+function collectNames(plan: Plan, dialect: 'sql' | 'postgres' = 'sql'): readonly string[] {
+  const tokens = statementsOf(plan).flatMap((one) => tokenize(one[dialect] ?? ''))
+  return tokens.flatMap((token) => readTokenName(token) ?? [])
 }
 
 /** Returns the lower-case name in a token. A string literal may also hold a name. */

@@ -1,15 +1,7 @@
 import type { SyntaxNode, SyntaxTree } from '../../../../sql/peg/parse.js'
-import {
-  getCharacterRange,
-  listIn,
-  nodeOf,
-  nodesOf,
-  type TokenRange,
-  textOf,
-} from '../../../../sql/peg/tree.js'
+import { listIn, nodeOf, nodesOf, type TokenRange, textOf } from '../../../../sql/peg/tree.js'
 import type { TextEdit } from '../../../../sql/text-edits.js'
-
-export type Simplifications = readonly TextEdit[]
+import { replaceRange } from './edits.js'
 
 /** The maximum number of subexpressions tried as replacements for one node. */
 const INNER_MAX = 6
@@ -37,9 +29,9 @@ const FAMILIES: readonly ReadonlySet<string>[] = [
  * Lists the nodes that can be simplified by replacement rather than removal, outermost first, each
  * with its possible edits.
  */
-export function listReplacementSites(tree: SyntaxTree): readonly Simplifications[] {
+export function listReplacementSites(tree: SyntaxTree): readonly (readonly TextEdit[])[] {
   const seen = new Set<string>()
-  const places: Simplifications[] = []
+  const places: TextEdit[][] = []
   const visit = (level: readonly SyntaxNode[]) => {
     for (const node of level) {
       const family = FAMILIES.find((rules) => rules.has(node.rule))
@@ -47,7 +39,7 @@ export function listReplacementSites(tree: SyntaxTree): readonly Simplifications
       if (!family || seen.has(key) || node.rule === 'ReservedColumnName') continue
       seen.add(key)
       const texts = [...suggestConstants(node, tree), ...suggestDescendants(node, tree, family)]
-      const place = texts.map((text) => ({ ...getCharacterRange(tree, node), text }))
+      const place = texts.map((text) => replaceRange(tree, node, text))
       if (place.length > 0) places.push(place)
     }
     const below = level.flatMap(({ children }) => children)
@@ -61,19 +53,11 @@ export function listReplacementSites(tree: SyntaxTree): readonly Simplifications
 export function replaceInsertQueries(tree: SyntaxTree): readonly TextEdit[] {
   return tree.statements
     .flatMap((statement) => nodesOf(statement, 'InsertValues'))
-    .flatMap((node) =>
-      suggestValuesClause(node).map((text) => ({ ...getCharacterRange(tree, node), text })),
-    )
-}
-
-function suggestValuesClause(node: SyntaxNode): readonly string[] {
-  if (
-    node.rule !== 'InsertValues' ||
-    nodeOf(node, 'ValuesClause', 'SelectClause')?.rule !== 'SelectClause'
-  )
-    return []
-  const count = listIn(nodeOf(node, 'TargetList'))?.children.length ?? 1
-  return [`VALUES (${Array.from({ length: count }, () => '0').join(', ')})`]
+    .filter((node) => nodeOf(node, 'ValuesClause', 'SelectClause')?.rule === 'SelectClause')
+    .map((node) => {
+      const count = listIn(nodeOf(node, 'TargetList'))?.children.length ?? 1
+      return replaceRange(tree, node, `VALUES (${Array(count).fill('0').join(', ')})`)
+    })
 }
 
 /** Any expression may be replaced with a constant. Literals are simplified in literals.ts instead. */
@@ -90,7 +74,9 @@ function suggestDescendants(
   const size = ({ start, end }: TokenRange) => end - start
   const found = new Map<string, TokenRange>()
   const visit = (one: SyntaxNode) => {
-    const isInner = family.has(one.rule) && size(one) < size(node) && !isNumber(one, tree)
+    // Constants are tried anyway.
+    const isNumber = size(one) === 1 && tree.tokens[one.start]?.kind === 'number'
+    const isInner = family.has(one.rule) && size(one) < size(node) && !isNumber
     if (isInner) found.set(`${one.start}-${one.end}`, one)
     one.children.forEach(visit)
   }
@@ -109,9 +95,4 @@ function isLiteral(extent: TokenRange, tree: SyntaxTree): boolean {
     token.kind === 'number' ||
     /^(?:null|true|false|default)$/i.test(token.text)
   )
-}
-
-/** Numbers are not tried as replacements, because constants are tried anyway. */
-function isNumber(extent: TokenRange, tree: SyntaxTree): boolean {
-  return extent.end - extent.start === 1 && tree.tokens[extent.start]?.kind === 'number'
 }

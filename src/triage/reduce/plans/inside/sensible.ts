@@ -27,7 +27,8 @@ const ODDITIES: readonly IsOdd[] = [
   isBareValues,
   (statement) => nodesOf(statement, 'SelectClause').some((one) => !nodeOf(one, 'TargetList')),
   (statement) => nodesOf(statement, 'CreateColumnList').some((columns) => !listIn(columns)),
-  (statement) => nodesOf(statement, 'ColumnDefinition').some(isUntyped),
+  (statement) =>
+    nodesOf(statement, 'ColumnDefinition').some((one) => !nodeOf(one, 'Type', 'GeneratedColumn')),
   (statement) => nodesOf(statement, 'ValuesClause').some(isUneven),
   (statement) => nodesOf(statement, 'TypeModifiers').some((one) => !listIn(one)),
   hasIncompleteList,
@@ -79,10 +80,6 @@ function usesSchemaAsTable(statement: SyntaxNode, { tokens }: SyntaxTree): boole
     const isOfTable = /^(?:table|into|from|update|exists|view)$/i.test(all[index - 1]?.text ?? '')
     return isOfTable && /^"?\$\{(?:schema|db)\b/.test(text) && all[index + 1]?.text !== '.'
   })
-}
-
-function isUntyped(definition: SyntaxNode): boolean {
-  return !nodeOf(definition, 'Type', 'GeneratedColumn')
 }
 
 function isUneven(values: SyntaxNode): boolean {

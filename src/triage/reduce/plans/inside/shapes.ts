@@ -72,12 +72,8 @@ export function collectTableAndDependents(
   shapes: readonly CreatedRelation[],
 ): ReadonlySet<string> {
   const names = new Set([name])
-  for (let size = 0; size !== names.size;) {
-    size = names.size
-    for (const shape of shapes) {
-      if ([...shape.from].some((source) => names.has(source))) names.add(shape.name)
-    }
-  }
+  for (const source of names)
+    for (const shape of shapes) if (shape.from.has(source)) names.add(shape.name)
   return names
 }
 

@@ -1,13 +1,7 @@
 import type { SyntaxNode, SyntaxTree } from '../../../../sql/peg/parse.js'
-import {
-  getCharacterRange,
-  nodeOf,
-  nodesOf,
-  type TokenRange,
-  textOf,
-} from '../../../../sql/peg/tree.js'
+import { nodeOf, nodesOf, type TokenRange, textOf } from '../../../../sql/peg/tree.js'
 import type { TextEdit } from '../../../../sql/text-edits.js'
-import { applyEditsAndFormat } from './edits.js'
+import { applyEditsAndFormat, replaceRange } from './edits.js'
 import { buildItemRemovalEdits } from './prune.js'
 import type { RemovableParts } from './removable-parts.js'
 
@@ -29,19 +23,15 @@ export function listTreeGroups(tree: SyntaxTree): readonly RemovableParts[] {
   const groups = [buildStatementGroup(tree)]
   let level: readonly NodeWithAncestors[] = statements.map((node) => ({ node, parents: [] }))
   for (; level.length > 0; level = level.flatMap(listChildrenWithAncestors)) {
-    groups.push(
-      buildClauseGroup(
-        tree,
-        level.map(({ node }) => node),
-      ),
-    )
+    groups.push(buildTokenRangeGroup(tree, level.flatMap(listClauses)))
     for (const { node, parents } of level) {
       if (node.rule === 'ValuesClause') groups.push(buildValuesColumnGroup(tree, node, parents))
       if (node.kind === 'list') groups.push(buildListItemGroup(tree, node, parents))
     }
   }
-  if (tokens.length <= TOKENS_MAX || statements.length === 0) groups.push(buildTokenGroup(tree))
-  return groups
+  if (tokens.length > TOKENS_MAX && statements.length > 0) return groups
+  const singles = tokens.map((_, index) => ({ start: index, end: index + 1 }))
+  return [...groups, buildTokenRangeGroup(tree, singles)]
 }
 
 /** A node with its ancestors, nearest last. */
@@ -70,20 +60,10 @@ function buildStatementGroup(tree: SyntaxTree): RemovableParts {
   }
 }
 
-/** Groups the optional clauses at one depth, each with its keywords. */
-function buildClauseGroup(tree: SyntaxTree, level: readonly SyntaxNode[]): RemovableParts {
-  const clauses = level.flatMap((node) => {
-    if (node.kind === 'optional') return [node]
-    return node.kind === 'repeat' ? node.children : []
-  })
-  return buildTokenRangeGroup(tree, clauses)
-}
-
-function buildTokenGroup(tree: SyntaxTree): RemovableParts {
-  return buildTokenRangeGroup(
-    tree,
-    tree.tokens.map((_, index) => ({ start: index, end: index + 1 })),
-  )
+/** The optional clauses in a node, each with its keywords. */
+function listClauses({ node }: NodeWithAncestors): readonly SyntaxNode[] {
+  if (node.kind === 'optional') return [node]
+  return node.kind === 'repeat' ? node.children : []
 }
 
 function buildTokenRangeGroup(tree: SyntaxTree, parts: readonly TokenRange[]): RemovableParts {
@@ -91,11 +71,8 @@ function buildTokenRangeGroup(tree: SyntaxTree, parts: readonly TokenRange[]): R
     labels: parts.map((part) => textOf(tree, part)),
     textWith: (kept) => {
       const isKept = new Set(kept)
-      const cuts = parts.filter((_, index) => !isKept.has(index))
-      return applyEditsAndFormat(
-        tree.sql,
-        cuts.map((part) => ({ ...getCharacterRange(tree, part), text: '' })),
-      )
+      const cuts = parts.flatMap((part, at) => (isKept.has(at) ? [] : replaceRange(tree, part)))
+      return applyEditsAndFormat(tree.sql, cuts)
     },
   }
 }

@@ -1,11 +1,11 @@
 import type { Plan } from '../../../../core/plan.js'
 import type { Grammar } from '../../../../sql/peg/grammar.js'
 import type { SyntaxNode, SyntaxTree } from '../../../../sql/peg/parse.js'
-import { getCharacterRange, listIn, nodeOf, nodesOf, textOf } from '../../../../sql/peg/tree.js'
+import { listIn, nodeOf, nodesOf, textOf } from '../../../../sql/peg/tree.js'
 import type { TextEdit } from '../../../../sql/text-edits.js'
 import type { Search } from '../search.js'
 import { replaceStepSql } from '../with-text.js'
-import { applyEditsAndFormat } from './edits.js'
+import { applyEditsAndFormat, replaceRange } from './edits.js'
 import {
   type CreatedRelation,
   listCreatedRelations,
@@ -39,8 +39,16 @@ export async function simplifyTypes(search: Search, grammar: Grammar): Promise<v
     }
   }
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
-    for (let at = 0; at < listCastsInStep(search.plan, index, grammar).length; at += 1) {
-      await search.first(trySimplerCastTypes(search.plan, { index, at }, grammar))
+    for (let at = 0; ; at += 1) {
+      const { plan } = search
+      const { tree, type } = listCastsInStep(plan, index, grammar)[at] ?? {}
+      if (!tree || !type) break
+      const edits = listSimplerTypes(textOf(tree, type)).map(([one]) =>
+        replaceRange(tree, type, one),
+      )
+      await search.first(
+        edits.map((edit) => replaceStepSql(plan, index, applyEditsAndFormat(tree.sql, [edit]))),
+      )
     }
   }
 }
@@ -93,7 +101,7 @@ function buildColumnTypeEdits(
   const elements = listIn(nodeOf(create, 'CreateTableColumnList'))?.children ?? []
   const element = elements.find((one) => parseColumnDefinition(tree, one)?.name === column)
   const old = element && nodeOf(element, 'Type')
-  return old ? [{ ...getCharacterRange(tree, old), text: type }] : []
+  return old ? [replaceRange(tree, old, type)] : []
 }
 
 /** Replaces the values written to the column, except NULL and DEFAULT. */
@@ -112,7 +120,7 @@ function buildColumnValueEdits(
   return inserted.rows.flatMap((row) => {
     const item = row.children[at]
     if (!item || /^(?:null|default)$/i.test(textOf(tree, item))) return []
-    return [{ ...getCharacterRange(tree, item), text: value }]
+    return replaceRange(tree, item, value)
   })
 }
 
@@ -123,18 +131,4 @@ function listCastsInStep(plan: Plan, index: number, grammar: Grammar) {
     const type = nodesOf(cast, 'Type').at(-1)
     return tree && type ? [{ tree, type }] : []
   })
-}
-
-function* trySimplerCastTypes(
-  plan: Plan,
-  { index, at }: { readonly index: number; readonly at: number },
-  grammar: Grammar,
-): Generator<Plan> {
-  const cast = listCastsInStep(plan, index, grammar)[at]
-  if (!cast) return
-  for (const [plain] of listSimplerTypes(textOf(cast.tree, cast.type))) {
-    const edit = { ...getCharacterRange(cast.tree, cast.type), text: plain }
-    const changed = replaceStepSql(plan, index, applyEditsAndFormat(cast.tree.sql, [edit]))
-    if (changed) yield changed
-  }
 }
