@@ -5,12 +5,12 @@ import { listCombinations, type Plan, statementAt } from '../core/plan.js'
 import type { TableRows } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import {
-  compareNodes,
-  compareWithReference,
   findRows,
+  listStateDifferences,
   type StateDifference,
   subtractRows,
 } from './state-mismatch.js'
+import { omitColumns } from './table-columns.js'
 
 /** Lists the combinations whose statement, objects or rows a mismatch concerns. */
 export function findMismatchOwners(
@@ -31,10 +31,7 @@ export function findMismatchOwners(
     )
     return findRowOwners(all, expected, actual)
   }
-  const differences =
-    code === 'nodes-diverge'
-      ? compareNodes(evidence)
-      : [compareWithReference(evidence) ?? []].flat()
+  const differences = listStateDifferences(evidence, code === 'nodes-diverge' ? 'nodes' : 'state')
   return [
     ...new Set(
       differences.flatMap((one) => one.keys.flatMap((key) => findObjectOwners(all, key, one))),
@@ -85,7 +82,6 @@ function readResult(
 ): TableRows | undefined {
   const outcome = records[stepIndex]?.outcomes.at(-1)
   if (outcome?.kind !== 'rows' || outcome.columns[0]?.name !== 'k') return undefined
-  const names = outcome.columns.map(({ name }) => name)
-  const isStable = (_: unknown, at: number): boolean => !volatileColumns.includes(names[at] ?? '')
-  return { columns: names.filter(isStable), rows: outcome.rows.map((row) => row.filter(isStable)) }
+  const columns = outcome.columns.map(({ name }) => name)
+  return omitColumns({ columns, rows: outcome.rows }, volatileColumns)
 }

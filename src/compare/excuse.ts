@@ -71,18 +71,7 @@ export class Excuse {
 
   /** Returns the evidence without the excused objects. */
   hideObjects(evidence: Evidence): Evidence {
-    const omit = ({ objects }: StateContents) => ({
-      objects: new Map([...objects].filter(([key]) => !this.coversObject(key))),
-    })
-    const hide = (history: History): History => ({
-      ...history,
-      state: history.state.map((one) => ({
-        ...one,
-        ...(one.kind === 'state' && omit(one)),
-        ...(one.replica && { replica: { ...one.replica, ...omit(one.replica) } }),
-      })),
-    })
-    return { ...evidence, reference: hide(evidence.reference), subject: hide(evidence.subject) }
+    return hideObjects(evidence, (key) => this.coversObject(key))
   }
 
   /** One gap for each excused object that differs. */
@@ -94,4 +83,20 @@ export class Excuse {
       .filter((key) => this.coversObject(key))
       .map((key) => buildGap(reason, 'statement', key, because))
   }
+}
+
+/** Returns the evidence without these objects in its states. */
+export function hideObjects(evidence: Evidence, isHidden: (key: string) => boolean): Evidence {
+  const omit = ({ objects }: StateContents) => ({
+    objects: new Map([...objects].filter(([key]) => !isHidden(key))),
+  })
+  const hide = (history: History): History => ({
+    ...history,
+    state: history.state.map((one) => ({
+      ...one,
+      ...(one.kind === 'state' && omit(one)),
+      ...(one.replica && { replica: { ...one.replica, ...omit(one.replica) } }),
+    })),
+  })
+  return { ...evidence, reference: hide(evidence.reference), subject: hide(evidence.subject) }
 }

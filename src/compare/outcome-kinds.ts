@@ -262,23 +262,15 @@ function compareUnsent(
 
 function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
   const same = isSameErrorClass(reference, subject)
+  const differ = (kind: Difference['mismatch'], code: Described['code'], summary: string) =>
+    buildDifferentVerdict(kind, { code, summary }, reference, subject)
   if (same !== false && subject.lacksSqlstate) {
     const summary = 'an error has no SQLSTATE, so clients cannot classify it'
-    return buildDifferentVerdict(
-      'protocol',
-      { code: 'sqlstate-missing', summary },
-      reference,
-      subject,
-    )
+    return differ('protocol', 'sqlstate-missing', summary)
   }
   if (same && hasFalseInternalSqlstate(subject)) {
     const summary = `SQLSTATE ${subject.sqlstate} marks an ordinary error as internal`
-    return buildDifferentVerdict(
-      'error-class',
-      { code: 'sqlstate-internal', summary },
-      reference,
-      subject,
-    )
+    return differ('error-class', 'sqlstate-internal', summary)
   }
   if (same) return SAME
   if (same === undefined && isInternal(subject) && !isNamedAlike(reference, subject))
@@ -292,12 +284,7 @@ function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
   }
   if (hasUnsupportedSqlstate(subject)) {
     const summary = `SQLSTATE 0A000 marks a ${reference.errorClass} error as an unsupported feature`
-    return buildDifferentVerdict(
-      'error-class',
-      { code: 'sqlstate-unsupported', summary },
-      reference,
-      subject,
-    )
+    return differ('error-class', 'sqlstate-unsupported', summary)
   }
   return { kind: 'different', difference: buildWrongErrorClass(reference, subject) }
 }

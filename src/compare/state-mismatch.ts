@@ -10,6 +10,7 @@ import {
 import type { DataEffect, MismatchFacts, ResponseClaim } from '../core/mismatch-code.js'
 import { LOCATION } from '../core/mismatch-location.js'
 import { listReplicas, type Replica } from '../core/replicas.js'
+import type { StateContents } from '../core/state.js'
 import {
   getObjectName,
   parseKey,
@@ -23,7 +24,8 @@ import type { ObjectSummary } from '../core/symptom.js'
 import type { Mismatch } from '../core/verdict.js'
 import { quoteString } from '../sql/identifiers.js'
 import { listDifferingObjects } from '../values/compare/states.js'
-import { compareColumns } from './table-columns.js'
+import { diffRows } from './rows/row-diff.js'
+import { compareColumns, omitColumns } from './table-columns.js'
 import { addViolations, compareVaryingTables, type VaryingTable } from './varying/tables.js'
 
 const OBJECTS_SHOWN_MAX = 20
@@ -138,7 +140,7 @@ function compareStates(evidence: Evidence): StateDifference | undefined {
 }
 
 /** A server sends only the rows of the tables that differ from the reference's own run. */
-function addUnsentRows(state: Replica, expected: Replica): Replica {
+export function addUnsentRows<T extends StateContents>(state: T, expected: StateContents): T {
   const same = [...(expected.tables ?? [])].filter(
     ([key]) => expected.objects.get(key) === state.objects.get(key),
   )
@@ -187,18 +189,17 @@ export function compareNodes({ reference, subject }: Evidence): readonly StateDi
   const isUnknown = subject.target.topology?.hasEntry ? 'none' : undefined
   const arbiter = expected?.kind === 'state' ? expected : isUnknown
   const replicas = subject.target.topology?.hasEntry ? all.slice(1) : all
-  return others
-    .map(
-      (right): StateDifference => ({
-        kind: 'nodes',
-        left,
-        right,
-        keys: listDifferingObjects([left, right]),
-        replicas,
-        arbiter,
-      }),
-    )
-    .filter(({ keys }) => keys.length > 0)
+  return others.flatMap((right): StateDifference | [] => {
+    const keys = listDifferingObjects([left, right])
+    return keys.length > 0 ? { kind: 'nodes', left, right, keys, replicas, arbiter } : []
+  })
+}
+
+export function listStateDifferences(
+  evidence: Evidence,
+  kind: StateDifference['kind'],
+): readonly StateDifference[] {
+  return kind === 'nodes' ? compareNodes(evidence) : [compareWithReference(evidence) ?? []].flat()
 }
 
 /** Builds the mismatch, which shows the definitions and rows that differ. The first object that was read plainly names it. */
@@ -256,9 +257,7 @@ export function hasEqualRows(
   { left, right }: Pick<StateDifference, 'left' | 'right'>,
 ): boolean {
   if (!key.startsWith(ROWS_KEY) || !left.objects.has(key) || !right.objects.has(key)) return false
-  const [one, other] = [findRows(key, left), findRows(key, right)]
-  if (!one || !other) return false
-  return one.rows.length === other.rows.length && subtractRows(one, other).length === 0
+  return hasSameRows(findRows(key, left), findRows(key, right))
 }
 
 function findEffect(key: string, { left, right, arbiter }: StateDifference): DataEffect {
@@ -299,13 +298,7 @@ export function dropRepeatedKeys(keys: readonly string[]): readonly string[] {
 /** Removes the excused columns from the rows, so that a finding shows only the rows that are wrong. */
 function hideColumns(state: Replica, excused: StateDifference['excused']): Replica {
   const tables = new Map(state.tables)
-  for (const [key, { columns, rows }] of tables) {
-    const isShown = (_: unknown, at: number) => !excused?.get(key)?.includes(columns[at] ?? '')
-    tables.set(key, {
-      columns: columns.filter(isShown),
-      rows: rows.map((row) => row.filter(isShown)),
-    })
-  }
+  for (const [key, table] of tables) tables.set(key, omitColumns(table, excused?.get(key)))
   return { ...state, tables }
 }
 
@@ -382,17 +375,13 @@ export function findRows(key: string, { objects, tables }: Replica): TableRows |
 
 /** Subtracts as multisets, so that a duplicated row is shown. */
 export function subtractRows(table: TableRows, other: TableRows): TableRows['rows'] {
-  const counts = new Map<string, number>()
-  const add = (row: unknown, change: number): number => {
-    const text = JSON.stringify(row)
-    const count = (counts.get(text) ?? 0) + change
-    counts.set(text, count)
-    return count
-  }
-  for (const row of other.rows) add(row, 1)
-  return table.rows
-    .filter((row) => add(row, -1) < 0)
-    .sort((a, b) => ROW_ORDER.compare(a.join(), b.join()))
+  const diff = diffRows(table.rows, other.rows, false)
+  if (diff.kind !== 'content') return []
+  return diff.onlyReference.toSorted((a, b) => ROW_ORDER.compare(a.join(), b.join()))
+}
+
+export function hasSameRows(one: TableRows | undefined, other: TableRows | undefined): boolean {
+  return !!one && !!other && diffRows(one.rows, other.rows, false).kind === 'same'
 }
 
 const ROW_ORDER = new Intl.Collator('en', { numeric: true })

@@ -75,3 +75,11 @@ function printValues({ rows }: TableRows, indices: readonly number[]): string {
     .sort()
     .join()
 }
+
+export function omitColumns(
+  { columns, rows }: TableRows,
+  names: readonly string[] = [],
+): TableRows {
+  const isKept = (_: unknown, at: number): boolean => !names.includes(columns[at] ?? '')
+  return { columns: columns.filter(isKept), rows: rows.map((row) => row.filter(isKept)) }
+}

@@ -112,6 +112,9 @@ const REMAINING_COMPARISON = {
   success: 'none',
 } as const
 
+/** From narrowest to widest. */
+const VARIATIONS = [undefined, 'order', 'contents', 'number', 'success'] as const
+
 /** From strictest to weakest. */
 const STRICTNESS = ['ordered', 'ties', 'bag', 'count', 'columns', 'none'] as const
 
@@ -215,11 +218,12 @@ function findVariation(
     left?.kind === 'rows' && right?.kind === 'rows'
       ? findChangedColumns(left, right, comparison)
       : []
-  const changes = [undefined, 'order', 'contents', 'number'] as const
-  const least = changes.findIndex(
-    (beyond) => !differs(relaxComparison(comparison, { ...place, columns, beyond }, left)),
+  const least = VARIATIONS.findIndex(
+    (beyond) =>
+      beyond === 'success' ||
+      !differs(relaxComparison(comparison, { ...place, columns, beyond }, left)),
   )
-  return [{ ...place, columns, beyond: least < 0 ? 'success' : changes[least] }]
+  return [{ ...place, columns, beyond: VARIATIONS[least] }]
 }
 
 /** Returns the columns whose values differ, ignoring order. Columns that already have a rule are skipped. */
@@ -270,7 +274,7 @@ export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
       ...one,
       columns,
       ...(waived.length > 0 && { waived }),
-      beyond: pickWiderNondeterminism(before?.beyond, one.beyond),
+      beyond: VARIATIONS.findLast((kind) => kind === one.beyond || kind === before?.beyond),
     })
   }
   const objects = [...new Set(all.flatMap((one) => one.objects))]
@@ -289,15 +293,4 @@ export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
     ...(columns.size > 0 && { columns }),
     ...(waived.size > 0 && { waived }),
   }
-}
-
-function pickWiderNondeterminism(
-  one: UnrepeatedAnswer['beyond'],
-  other: UnrepeatedAnswer['beyond'],
-) {
-  if (one === undefined || other === undefined) return one ?? other
-  return pickWeakerComparison(REMAINING_COMPARISON[one], REMAINING_COMPARISON[other]) ===
-    REMAINING_COMPARISON[one]
-    ? one
-    : other
 }

@@ -20,11 +20,11 @@ export interface ClientWait {
 
 /** Lists every request that a group of clients waited for, in order of completion. */
 export function waitsOf(events: readonly ClientEvent[], load?: OwnLoad): readonly ClientWait[] {
-  const pauses = new Pauses(load?.pauses ?? [])
+  const pauses = load?.pauses ?? []
   return events.flatMap((event): readonly ClientWait[] => {
     if (event.kind === 'note' || event.kind === 'fault') return []
     const { session, invokedNs, completedNs } = event
-    const ms = Number(completedNs - invokedNs) / 1e6 - pauses.within(invokedNs, completedNs)
+    const ms = Number(completedNs - invokedNs) / 1e6 - sumPauses(pauses, invokedNs, completedNs)
     const isStatement = event.kind === 'statement'
     const what = isStatement ? statementKind(event.statement.sql) : CONNECT
     const outcome = isStatement ? event.outcomes.at(-1) : event.outcome
@@ -48,34 +48,23 @@ export function countStatements(events: readonly ClientEvent[]): number {
   return count
 }
 
-class Pauses {
-  constructor(private readonly all: OwnLoad['pauses']) {}
-
-  /**
-   * Returns the total pause time between two timestamps, in milliseconds. O(log n + k) for k pauses
-   * in the interval.
-   */
-  within(fromNs: bigint, toNs: bigint): number {
-    let total = 0
-    for (let at = this.firstAfter(fromNs); at < this.all.length; at += 1) {
-      const { endedNs, ms } = this.all[at] as OwnLoad['pauses'][number]
-      const beganNs = endedNs - BigInt(Math.round(ms * 1e6))
-      if (beganNs >= toNs) break
-      const [from, to] = [beganNs > fromNs ? beganNs : fromNs, endedNs < toNs ? endedNs : toNs]
-      total += Number(to - from) / 1e6
-    }
-    return total
+/** The total pause time between two timestamps, in milliseconds. O(log n + k) for k pauses in the interval. */
+function sumPauses(all: OwnLoad['pauses'], fromNs: bigint, toNs: bigint): number {
+  let [low, high] = [0, all.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((all[middle]?.endedNs ?? 0n) > fromNs) high = middle
+    else low = middle + 1
   }
-
-  private firstAfter(ns: bigint): number {
-    let [low, high] = [0, this.all.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((this.all[middle]?.endedNs ?? 0n) > ns) high = middle
-      else low = middle + 1
-    }
-    return low
+  let total = 0
+  for (let at = low; at < all.length; at += 1) {
+    const { endedNs, ms } = all[at] as OwnLoad['pauses'][number]
+    const beganNs = endedNs - BigInt(Math.round(ms * 1e6))
+    if (beganNs >= toNs) break
+    const [from, to] = [beganNs > fromNs ? beganNs : fromNs, endedNs < toNs ? endedNs : toNs]
+    total += Number(to - from) / 1e6
   }
+  return total
 }
 
 /** Returns the latest timestamp, or 0 if there is none. */

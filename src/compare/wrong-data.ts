@@ -3,18 +3,18 @@ import type { Evidence } from '../core/history.js'
 import { LOCATION } from '../core/mismatch-location.js'
 import { listCombinations } from '../core/plan.js'
 import type { Replica } from '../core/replicas.js'
+import type { TableRows } from '../core/state.js'
 import { getObjectName, ROWS_KEY, toRowsKey } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import { findObjectOwners, ownsAnyRow } from './combination-owners.js'
 import {
   buildStateMismatch,
-  compareNodes,
-  compareWithReference,
   dropRepeatedKeys,
   findRows,
+  hasSameRows,
   hasTables,
+  listStateDifferences,
   type StateDifference,
-  subtractRows,
 } from './state-mismatch.js'
 
 /** A case with more differences has lost most of its writes, and these show that. */
@@ -32,9 +32,7 @@ export interface WrongData {
 /** Splits the differences between the nodes, or from the reference, into parts that may have different causes. */
 export function listWrongData(evidence: Evidence, kind: StateDifference['kind']): WrongData[] {
   const labels = [...listCombinations(evidence.plan).keys()]
-  const differences =
-    kind === 'nodes' ? compareNodes(evidence) : [compareWithReference(evidence) ?? []].flat()
-  const pieces = differences.flatMap((difference) => splitDifference(difference, labels))
+  const pieces = listStateDifferences(evidence, kind).flatMap((one) => splitDifference(one, labels))
   const parts = Map.groupBy(pieces, ({ owner, key }) => owner ?? getObjectName(key))
   return [...parts.values()].slice(0, PARTS_MAX).map((same) => {
     const { owner, key, difference } = same[0] as Piece
@@ -72,27 +70,25 @@ function splitDifference(
       hasTables(left) !== hasTables(right)
     )
       return [{ key, owner: owners.length === 1 ? owners[0] : undefined, difference }]
-    const isOwned = (owner: CombinationLabel | undefined) => (columns: Columns, row: Row) =>
-      (owner ? [owner] : ofRows).some((one) => ownsAnyRow(one, { columns, rows: [row] })) ===
-      (owner !== undefined)
+    const isOwned = (owner: CombinationLabel | undefined) => (row: TableRows) =>
+      (owner ? [owner] : ofRows).some((one) => ownsAnyRow(one, row)) === (owner !== undefined)
     return [...ofRows, undefined]
       .map((owner) => ({ key, owner, difference: keepRows(difference, key, isOwned(owner)) }))
-      .filter((piece) => hasDifferingRows(key, piece.difference))
+      .filter(
+        ({ difference: own }) => !hasSameRows(findRows(key, own.left), findRows(key, own.right)),
+      )
   })
 }
-
-type Columns = readonly string[]
-type Row = readonly (string | null)[]
 
 function keepRows(
   difference: StateDifference,
   key: string,
-  isKept: (columns: Columns, row: Row) => boolean,
+  isKept: (row: TableRows) => boolean,
 ): StateDifference {
   const narrow = (state: Replica): Replica => {
     const table = state.tables?.get(key)
     if (!table) return state
-    const rows = table.rows.filter((row) => isKept(table.columns, row))
+    const rows = table.rows.filter((row) => isKept({ ...table, rows: [row] }))
     return { ...state, tables: new Map(state.tables).set(key, { ...table, rows }) }
   }
   const { left, right, arbiter } = difference
@@ -102,10 +98,4 @@ function keepRows(
     right: narrow(right),
     arbiter: typeof arbiter === 'object' ? narrow(arbiter) : arbiter,
   }
-}
-
-function hasDifferingRows(key: string, { left, right }: StateDifference): boolean {
-  const [one, other] = [findRows(key, left), findRows(key, right)]
-  if (!one || !other) return true
-  return one.rows.length !== other.rows.length || subtractRows(one, other).length > 0
 }

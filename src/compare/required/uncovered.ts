@@ -14,7 +14,7 @@ import {
   STATE_ORACLE,
   type Verdict,
 } from '../../core/verdict.js'
-import { compareNodes, compareWithReference } from '../state-mismatch.js'
+import { listStateDifferences } from '../state-mismatch.js'
 import { explainUnreadState } from '../unread-state.js'
 import { listRequiredReads } from './table-reads.js'
 
@@ -120,11 +120,9 @@ function isComparedWithAllowed(allowed: AllowedRows | undefined, column: number)
 function listUncoveredObjects(evidence: Evidence, { oracle, verdict }: Judged): Gap[] {
   if (verdict.kind === 'mismatch') return []
   if (verdict.kind === 'inconclusive') return [buildStateGap('unchecked', verdict.because)]
-  const differences =
-    oracle.name === NODE_ORACLE ? compareNodes(evidence) : [compareWithReference(evidence)]
   const excused = new Set(listGaps(verdict).map(({ what }) => what))
-  return differences
-    .flatMap((one) => one?.keys ?? [])
+  return listStateDifferences(evidence, oracle.name === NODE_ORACLE ? 'nodes' : 'state')
+    .flatMap(({ keys }) => keys)
     .filter((key) => !excused.has(key))
     .map((key) => buildGap('unchecked', 'statement', key, `${key} differs, but has no verdict`))
 }

@@ -50,7 +50,9 @@ export function faultsOf(
   attempts: readonly Attempt[],
 ): readonly OrderFault[] {
   const writers = attempts.filter((attempt) => attempt.write !== undefined)
-  const told = findDoubleAcknowledged(writers)
+  // Two commits that were acknowledged for the same position are wrong whatever the stored order.
+  const acks = writers.flatMap(({ write, end }) => (write && end === 'committed' ? write : []))
+  const told = findSharedPositions(acks)
   if (!order || order.commits.length === 0) return [...told, { kind: 'unread' }]
   const commits = [...order.commits].sort((a, b) => a.position - b.position)
   const faults = [
@@ -63,15 +65,6 @@ export function faultsOf(
     ...findRealTimeViolation(commits, writers),
   ]
   return faults.sort((a, b) => Number(isWrong(b)) - Number(isWrong(a)))
-}
-
-/**
- * Finds two commits that were acknowledged for the same position, which is wrong whatever the
- * stored order.
- */
-function findDoubleAcknowledged(writers: readonly Attempt[]): readonly OrderFault[] {
-  const acks = writers.flatMap(({ write, end }) => (write && end === 'committed' ? [write] : []))
-  return findSharedPositions(acks)
 }
 
 function findSharedPositions(commits: readonly Committed[]): readonly OrderFault[] {
