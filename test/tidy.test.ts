@@ -280,7 +280,9 @@ test('only triage/excuse/ writes excuses, and the other stages cannot reach the 
   const reaching = all.filter(
     ({ file, to }) =>
       /^src\/triage\/(?:confirm|reduce|explain|group)\//.test(file) &&
-      /\/(?:both-sides\/ledger|excuse\/(?:excuses|conclusions|open-mismatches))\.js$/.test(to),
+      /\/(?:both-sides\/ledger|triage\/conclusions|excuse\/(?:excuses|open-mismatches))\.js$/.test(
+        to,
+      ),
   )
   expect(reaching.map(({ file, to }) => `${file} imports ${to}`)).toEqual([])
 })

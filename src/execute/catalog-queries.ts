@@ -4,6 +4,7 @@ import type { Reply } from '../core/outcome.js'
 import { type Plan, type Step, statementAt } from '../core/plan.js'
 import type { Statement } from '../core/statement.js'
 import { maskOtherNames } from './other-names.js'
+import { withhold } from './replies.js'
 
 interface Position {
   readonly plan: Plan
@@ -26,10 +27,7 @@ export async function sendWithCatalogLookup(
   const statement = bindOid(step.statement, findOid(position))
   if (statement) return maskOtherNames(await send({ ...step, statement }), plan)
   const message = `${query.call} needs the table's OID, which its first query did not return`
-  return {
-    outcomes: [{ kind: 'error', errorClass: 'not-sent', message }],
-    status: records.findLast(({ session }) => session === step.session)?.status,
-  }
+  return withhold(message, records.findLast(({ session }) => session === step.session)?.status)
 }
 
 /** Searches only the current call, because an earlier OID may belong to a table that no longer exists. */

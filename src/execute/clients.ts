@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Client, ClientEvent, FaultEvent, Note, Program, Request } from '../core/client.js'
 import { AssertionFailure, Interrupted, UsageError, unreachable } from '../core/errors.js'
-import { isSuccess, type Outcome, type Reply, type Rows } from '../core/outcome.js'
+import { isSuccess, type Outcome, type Reply } from '../core/outcome.js'
 import type { ClientSpec } from '../core/plan.js'
 import { listReplicas } from '../core/replicas.js'
 import type { Statement } from '../core/statement.js'
@@ -14,6 +14,7 @@ import type { NodeChecks } from './cluster/node-checks.js'
 import { isPatient } from './cluster/patient-clients.js'
 import { computeWrapUpMs } from './cluster/wrap-up.js'
 import type { ActionResult, NodeFaults } from './node-faults.js'
+import { buildRows, DONE, EMPTY_REPLY, replyWith } from './replies.js'
 import type { Silence } from './silence.js'
 import { buildErrorOutcome, WriteProgress } from './write-progress.js'
 
@@ -88,10 +89,6 @@ function startClientProgram(
   )
 }
 
-const EMPTY_REPLY: Reply = { outcomes: [], status: undefined }
-
-const DONE: Outcome = { kind: 'done', affected: undefined }
-
 /** A timer may fire slightly early, and the wait must cover the whole period. */
 const TIMER_MARGIN_MS = 100
 const LEADER_POLL_MS = 200
@@ -158,14 +155,16 @@ class ClientRunner {
       case 'close':
         await place.close(session)
         return EMPTY_REPLY
-      case 'usage':
-        return buildProcessUsageReply(place.usage?.())
+      case 'usage': {
+        const rows = Object.entries(place.usage?.() ?? {}).map((row) => row.map(String))
+        return replyWith(buildRows({ resource: 'VARCHAR', used: 'BIGINT' }, rows))
+      }
       case 'nodes':
         return this.nodes()
       case 'act':
         return this.act(request)
       case 'actions':
-        return { outcomes: [place.faults.listActions()], status: undefined }
+        return replyWith(place.faults.listActions())
       case 'ready':
         return this.checkReadiness(request.node)
       case 'await-unready':
@@ -181,7 +180,7 @@ class ClientRunner {
       case 'cut':
         return this.fault({ action: 'cut' }, async () => this.cut(request.node))
       case 'until':
-        return { outcomes: [await this.awaitWrites(request)], status: undefined }
+        return replyWith(await this.awaitWrites(request))
       case 'fill-log':
         return this.fillLog()
       case 'check-nodes':
@@ -253,10 +252,9 @@ class ClientRunner {
   }
 
   private async retry(ms: number): Promise<Reply> {
-    if (performance.now() > this.limitEndsMs)
-      return { outcomes: [buildErrorOutcome('the time limit has expired')], status: undefined }
-    await this.wait(ms)
-    return { outcomes: [DONE], status: undefined }
+    const isOver = performance.now() > this.limitEndsMs
+    if (!isOver) await this.wait(ms)
+    return replyUnless(isOver, 'the time limit has expired')
   }
 
   private async act({ action, node, damage }: Extract<Request, { kind: 'act' }>): Promise<Reply> {
@@ -319,7 +317,7 @@ class ClientRunner {
     const result = await act()
     const times = { invokedNs, completedNs: place.nowNs() }
     events.push({ kind: 'fault', session: this.session, action, node, ...times, ...result })
-    return { outcomes: [result.outcome], status: undefined }
+    return replyWith(result.outcome)
   }
 
   private async send({ statement, ...own }: Extract<Request, { kind: 'send' }>): Promise<Reply> {
@@ -404,15 +402,5 @@ class ClientRunner {
 }
 
 function replyUnless(hasFailed: boolean | undefined, error: string): Reply {
-  return { outcomes: [hasFailed ? buildErrorOutcome(error) : DONE], status: undefined }
-}
-
-const USAGE_COLUMNS: Rows['columns'] = [
-  { name: 'resource', type: { kind: 'duckdb', name: 'VARCHAR' } },
-  { name: 'used', type: { kind: 'duckdb', name: 'BIGINT' } },
-]
-
-function buildProcessUsageReply(usage: ProcessUsage | undefined): Reply {
-  const rows = Object.entries(usage ?? {}).map(([name, used]) => [name, String(used)])
-  return { outcomes: [{ kind: 'rows', columns: USAGE_COLUMNS, rows }], status: undefined }
+  return replyWith(hasFailed ? buildErrorOutcome(error) : DONE)
 }

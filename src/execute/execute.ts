@@ -28,12 +28,14 @@ import { Lookahead } from './lookahead.js'
 import { NodeFaults } from './node-faults.js'
 import { OpenSessions } from './open-sessions.js'
 import { OwnLoadMeter } from './own-load.js'
+import { EMPTY_REPLY, replyWith, withhold } from './replies.js'
 import { withholdOutsideScratch } from './scratch-only.js'
 import { dropRows, usesSecrets } from './secret-rows.js'
 import { Silence } from './silence.js'
 import { limitStep } from './step-limits.js'
 import { attachesDatabases, pickNodeNumber } from './turn.js'
 import { sendInWorkingMode } from './working-mode.js'
+import { buildErrorOutcome } from './write-progress.js'
 
 export interface Execution extends PostgresEmulation, AllowedRowsOptions {
   readonly scope: Scope
@@ -345,23 +347,13 @@ function isCut({ outcomes }: Reply, { signal }: Limits): boolean {
   return isLate && signal?.aborted === true
 }
 
-const EMPTY_REPLY: Reply = { outcomes: [], status: undefined }
-
-const WITHHELD: Reply = {
-  outcomes: [
-    { kind: 'error', errorClass: 'not-sent', message: 'the reference could not finish it' },
-  ],
-  status: undefined,
-}
+const WITHHELD = withhold('the reference could not finish it')
 
 /**
  * A reduced plan may use a session that it has closed. Both sides then get this reply without
  * contacting the target.
  */
-const CLOSED: Reply = {
-  outcomes: [{ kind: 'error', errorClass: 'other', message: 'the plan has closed this session' }],
-  status: undefined,
-}
+const CLOSED = replyWith(buildErrorOutcome('the plan has closed this session'))
 
 /**
  * Reports lost connections. After one that was not replaced, later ones may be consequences and are

@@ -2,6 +2,7 @@ import type { StepRecord } from '../core/history.js'
 import { isNotSent, isSuccess, type Reply } from '../core/outcome.js'
 import { type Plan, statementAt } from '../core/plan.js'
 import { Dependents, listStepEffects } from '../sql/dependence.js'
+import { withhold } from './replies.js'
 
 export const SETUP_SKIPPED = 'it needs a table that the server could not create'
 
@@ -47,8 +48,6 @@ export function withholdAfterFailedSetup(
     reference[at]?.outcomes.every(isSuccess) === true
   const steps = plan.steps.slice(0, stepIndex + 1)
   if (!listDependentSteps({ steps }, hasFailed).includes(stepIndex)) return undefined
-  return {
-    outcomes: [{ kind: 'error', errorClass: 'not-sent', message: SETUP_SKIPPED }],
-    status: records.findLast(({ session }) => session === steps[stepIndex]?.session)?.status,
-  }
+  const last = records.findLast(({ session }) => session === steps[stepIndex]?.session)
+  return withhold(SETUP_SKIPPED, last?.status)
 }

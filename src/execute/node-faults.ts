@@ -11,7 +11,8 @@ import {
   WAIT_LIMITS_MS,
   type WaitLimit,
 } from '../core/node-control.js'
-import type { Outcome, Reply, Rows } from '../core/outcome.js'
+import type { Outcome, Reply } from '../core/outcome.js'
+import { buildRows, DONE, replyWith } from './replies.js'
 import { upgradeNode } from './upgrade-node.js'
 import { buildErrorOutcome } from './write-progress.js'
 
@@ -25,17 +26,6 @@ const START_ATTEMPTS = 3
 const START_AGAIN_MS = 5_000
 /** A command that fails later than this may only have stopped waiting for a slow node. */
 const CLEAR_FAILURE_MS = 30_000
-
-const NODE_COLUMNS: Rows['columns'] = [
-  { name: 'node', type: { kind: 'duckdb', name: 'VARCHAR' } },
-  { name: 'role', type: { kind: 'duckdb', name: 'VARCHAR' } },
-]
-
-const ACTION_COLUMNS: Rows['columns'] = [
-  { name: 'action', type: { kind: 'duckdb', name: 'VARCHAR' } },
-]
-
-const DONE: Outcome = { kind: 'done', affected: undefined }
 
 /** The result of an action, as its event records it. */
 export type ActionResult = Pick<FaultEvent, 'outcome' | 'damage' | 'isRefused' | 'versions'>
@@ -66,8 +56,7 @@ export class NodeFaults {
     const leader = await this.control?.leader()
     this.lastLeader = leader
     const rows = nodes.map((name) => [name, name === leader ? 'leader' : 'follower'])
-    const outcome: Outcome = { kind: 'rows', columns: NODE_COLUMNS, rows }
-    return { leader, reply: { outcomes: [outcome], status: undefined } }
+    return { leader, reply: replyWith(buildRows({ node: 'VARCHAR', role: 'VARCHAR' }, rows)) }
   }
 
   /** The cluster's size and guarantees, for the oracles. */
@@ -86,7 +75,7 @@ export class NodeFaults {
     const rows = [...(this.control?.actions ?? [])]
       .filter((action) => explainForbiddenAction(action, this.control) === undefined)
       .map((action) => [action])
-    return { kind: 'rows', columns: ACTION_COLUMNS, rows }
+    return buildRows({ action: 'VARCHAR' }, rows)
   }
 
   addressOf(node: string): string | undefined {

@@ -4,12 +4,11 @@ import type { SessionSpec } from '../core/plan.js'
 import { type Statement, statement } from '../core/statement.js'
 import type { Limits, Scope, Session, Target } from '../core/target.js'
 import { leavesSessionState } from '../sql/session-state.js'
-import { splitStatements } from '../sql/split.js'
+import { splitTexts } from '../sql/split.js'
 import { changesSetting, isCommitOrRollback, statementKind } from '../sql/statement-kind.js'
 import { DialectSession } from './dialect-session.js'
+import { DONE } from './replies.js'
 import { countWrites } from './write-counts.js'
-
-const CONNECTED: Outcome = { kind: 'done', affected: undefined }
 
 export class OpenSessions {
   /** On a cluster, the number of acknowledged writes by node address. */
@@ -76,12 +75,12 @@ export class OpenSessions {
     if (!target.attempt) {
       await this.open(name)
       onConnected()
-      return CONNECTED
+      return DONE
     }
     const tried = await target.attempt(node, { ...scope, tenant, spreadsWriters }, onConnected)
     if (tried.kind === 'refused') return tried.outcome
     this.open_.set(name, new DialectSession(tried.session))
-    return CONNECTED
+    return DONE
   }
 
   async close(name: string): Promise<void> {
@@ -197,8 +196,7 @@ export class SessionState {
   }
 
   answered(statement: Statement, reply: Reply): void {
-    const texts = splitStatements(statement.sql).map(({ text }) => text)
-    for (const text of texts) {
+    for (const text of splitTexts(statement.sql)) {
       const kind = statementKind(text)
       if (changesSetting(kind)) this.set(text, statement, reply)
       else if (kind === 'BEGIN') this.isOpen = true

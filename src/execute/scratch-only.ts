@@ -4,6 +4,7 @@ import { isSuccess, type Reply } from '../core/outcome.js'
 import { DISPOSABLE_DATABASE, type Plan, SCRATCH_DATABASE, statementAt } from '../core/plan.js'
 import { IN_PROCESS, type TargetFacts } from '../core/target.js'
 import { mayBuildIndex } from '../sql/ddl/read-ddl.js'
+import { withhold } from './replies.js'
 
 /**
  * DuckDB can abort if an index is built over rows that another client's transaction still sees. So a
@@ -33,10 +34,7 @@ export function withholdOutsideScratch(
   const message = lacksDisposable
     ? 'it builds an index over deleted rows (--scratch <database> allows it)'
     : 'it builds an index, but its session is not in the scratch database'
-  return {
-    outcomes: [{ kind: 'error', errorClass: 'not-sent', message }],
-    status: own.at(-1)?.status,
-  }
+  return withhold(message, own.at(-1)?.status)
 }
 
 export function switchesDatabase(sql: string): boolean {

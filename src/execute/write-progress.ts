@@ -1,6 +1,7 @@
 import { DecisiveStatements } from '../core/decisive-statements.js'
 import { isSuccess, type Outcome, type Reply } from '../core/outcome.js'
 import type { Statement } from '../core/statement.js'
+import { DONE } from './replies.js'
 
 /** A client that waits for other clients' writes. */
 interface Waiting {
@@ -8,8 +9,6 @@ interface Waiting {
   left: number
   readonly end: (outcome: Outcome) => void
 }
-
-const DONE: Outcome = { kind: 'done', affected: undefined }
 
 /** How long a cluster may take to elect a leader and accept writes again. */
 const WRITES_WITHIN_MS = 120_000

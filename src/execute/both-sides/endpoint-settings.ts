@@ -53,7 +53,7 @@ async function readUnstableFunctions(query: ProbeQuery): Promise<UnstableFunctio
   const named = (stability: string) =>
     new Set(
       (rows ?? []).flatMap(([name, reported]) =>
-        reported === stability && name ? [toLowercase(name)] : [],
+        reported === stability && name ? [name.toLowerCase()] : [],
       ),
     )
   return rows && { volatile: named('VOLATILE'), withinQuery: named('CONSISTENT_WITHIN_QUERY') }
@@ -66,7 +66,7 @@ async function readSettingValues(query: ProbeQuery): Promise<EndpointSettings['s
     `SELECT name, value FROM duckdb_settings() WHERE lower(name) IN (${names})`,
   )
   if (!rows) return readTimeZoneOnly(query)
-  return new Map(rows.map(([name, value]) => [toLowercase(name ?? ''), value ?? '']))
+  return new Map(rows.map(([name, value]) => [name?.toLowerCase() ?? '', value ?? '']))
 }
 
 /**
@@ -76,10 +76,6 @@ async function readSettingValues(query: ProbeQuery): Promise<EndpointSettings['s
 async function readTimeZoneOnly(query: ProbeQuery): Promise<EndpointSettings['settings']> {
   const zone = (await queryRows(query, 'SHOW TimeZone'))?.[0]?.[0]
   return zone ? new Map([['timezone', zone]]) : undefined
-}
-
-function toLowercase(text: string): string {
-  return text.toLowerCase()
 }
 
 /** The functions that at least one side reports as unstable. */
@@ -98,15 +94,10 @@ export function describeSettingDifferences(
   reference: EndpointSettings,
   subject: EndpointSettings,
 ): readonly string[] {
-  const pairs = [...RESULT_SETTINGS, ...ROW_ORDER_SETTINGS].flatMap((name) => {
+  return [...RESULT_SETTINGS, ...ROW_ORDER_SETTINGS].flatMap((name) => {
     const [left, right] = [reference.settings?.get(name), subject.settings?.get(name)]
-    const differs =
-      left !== undefined &&
-      right !== undefined &&
-      normalizeSettingValue(left) !== normalizeSettingValue(right)
-    return differs ? [{ name, left, right }] : []
-  })
-  return pairs.map(({ name, left, right }) => {
+    if (left === undefined || right === undefined) return []
+    if (normalizeSettingValue(left) === normalizeSettingValue(right)) return []
     const fact = `the setting ${name} is "${left}" on the reference and "${right}" on the subject`
     return ROW_ORDER_SETTINGS.some((quiet) => quiet === name)
       ? `${fact}; it only selects among valid results`
@@ -120,6 +111,6 @@ export function usesUtc(side: EndpointSettings | undefined): boolean {
 
 /** Normalizes a setting's value for comparison: ignores case and unifies the aliases of UTC. */
 function normalizeSettingValue(value: string): string {
-  const text = toLowercase(value)
+  const text = value.toLowerCase()
   return ['utc', 'etc/utc', 'gmt', 'z', 'zulu'].includes(text) ? 'utc' : text
 }

@@ -2,6 +2,7 @@ import type { StepRecord } from '../../core/history.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { statement } from '../../core/statement.js'
 import { formatPlaceholder, mapPlaceholders } from '../../sql/placeholders.js'
+import { NOT_RUN } from '../replies.js'
 
 /** What one execution has sent to the subject. */
 export interface Sent {
@@ -13,9 +14,6 @@ interface SentStep {
   readonly step: Step
   readonly record: Omit<StepRecord, 'stepIndex' | 'session'>
 }
-
-/** The record of a step that only the joint plan has. */
-const NOT_RUN = { outcomes: [], status: undefined, invokedNs: 0n, completedNs: 0n }
 
 /**
  * Joins executions that ran concurrently into one case. The first keeps its names, and each of the others gets its

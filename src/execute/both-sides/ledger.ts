@@ -51,6 +51,10 @@ export function getObservation(mismatch: LoggedMismatch): Observation | undefine
   return mismatch[OBSERVATION]
 }
 
+export function listLogged(trial: Trial): readonly Observation[] {
+  return listPlacedMismatches(trial).flatMap(({ mismatch }) => getObservation(mismatch) ?? [])
+}
+
 export function isLogged(trial: Trial): boolean {
   return listPlacedMismatches(trial).every(({ mismatch }) => getObservation(mismatch))
 }
@@ -122,11 +126,8 @@ export class LoggedExecution {
   }
 
   private start(): void {
-    const {
-      ledger,
-      from: { workload, index },
-      purpose,
-    } = this
+    const { ledger, purpose } = this
+    const { workload, index } = this.from
     this.id = `E${++ledger.clock}`
     ledger.emit({ type: 'execution-started', execution: this.id, workload, index, purpose })
   }

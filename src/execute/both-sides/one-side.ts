@@ -4,7 +4,7 @@ import type { Check } from '../../core/check.js'
 import { ConsentMissing } from '../../core/errors.js'
 import { explainMissingConsent } from '../../core/fault-consent.js'
 import { findFaultClient, hasFaultSteps } from '../../core/fault-step.js'
-import type { History } from '../../core/history.js'
+import type { Evidence, History } from '../../core/history.js'
 import { isTimeout } from '../../core/outcome.js'
 import { type Plan, statementsOf, WALK } from '../../core/plan.js'
 import type { Prediction } from '../../core/prediction.js'
@@ -19,6 +19,7 @@ import { repeatAfterAbortedLookup } from '../allowed-rows.js'
 import { type Execution, type ExecutionObserver, executePlan } from '../execute.js'
 import { holdLockDuring, listLockedSteps } from '../sharing/locked-steps.js'
 import { followReference, listOracleChecks } from './oracle-checks.js'
+import { executeWithRejections } from './permitted-rejections.js'
 import { buildWithheldHistory, hasCrashed } from './reference-crash.js'
 import { listRetriedRuns } from './retried-runs.js'
 import { selectOraclesForLogins, selectTargetForLogins } from './tenants.js'
@@ -283,4 +284,13 @@ export function collectOracleChecks(
   const asking = oracles.filter((oracle) => !isDeferred(oracle))
   const all = asking.flatMap((oracle) => listOracleChecks(oracle, plan, { most, isAlone }))
   return facts.nodes.length > 1 ? all : all.filter(({ isRepeat }) => !isRepeat)
+}
+
+/** Runs the plan of some evidence again, with the same rejections and the same choices of rows. */
+export function repeatAsReference(
+  evidence: Evidence,
+  target: Target,
+  side: OneSide,
+): Promise<History> {
+  return executeWithRejections(evidence, (plan) => executeOnTarget(plan, target, side))
 }

@@ -2,6 +2,7 @@ import type { History } from '../../core/history.js'
 import { isSuccess, type Outcome } from '../../core/outcome.js'
 import type { Plan } from '../../core/plan.js'
 import { IN_PROCESS, type TargetFacts } from '../../core/target.js'
+import { NOT_RUN, withhold } from '../replies.js'
 
 export const REFERENCE_CRASHED = 'the case crashes the reference'
 export const WITHHELD_REASON = `${REFERENCE_CRASHED} (--reference-crashes send allows it)`
@@ -12,11 +13,8 @@ export function isStandalone({ target }: Pick<History, 'target'>): boolean {
 }
 
 export function isCrashOrInternalError(outcome: Outcome | undefined): boolean {
-  return isCrash(outcome) || (outcome?.kind === 'error' && outcome.errorClass === 'internal')
-}
-
-function isCrash(outcome: Outcome | undefined): boolean {
-  return outcome?.kind === 'unknown' && outcome.reason === 'crash'
+  if (outcome?.kind === 'unknown') return outcome.reason === 'crash'
+  return outcome?.kind === 'error' && outcome.errorClass === 'internal'
 }
 
 /**
@@ -39,14 +37,11 @@ export function buildWithheldHistory(
   target: TargetFacts,
   message = WITHHELD_REASON,
 ): History {
-  const withheld: Outcome = { kind: 'error', errorClass: 'not-sent', message }
   const records = steps.map(({ kind, session }, stepIndex) => ({
     stepIndex,
     session,
-    outcomes: kind === 'statement' ? [withheld] : [],
-    status: undefined,
-    invokedNs: 0n,
-    completedNs: 0n,
+    ...NOT_RUN,
+    ...(kind === 'statement' && withhold(message)),
   }))
   return { target, records, state: [] }
 }

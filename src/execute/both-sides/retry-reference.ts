@@ -1,6 +1,5 @@
 import { TargetLost } from '../../core/errors.js'
 import type { History } from '../../core/history.js'
-import type { Unknown } from '../../core/outcome.js'
 
 /**
  * Maximum attempts to replay a concurrent run serially on the reference. The concurrent run cannot
@@ -31,35 +30,16 @@ export async function retryReference(
   let lostAt: number | undefined
   for (;;) {
     const mayRetry = lost.length + 1 < REPLAYS_MAX && !isStopped()
-    const history = await catchTargetLost(run)
-    if (history instanceof TargetLost) {
-      if (!mayRetry) throw history
-      lost.push(history.reason)
-      continue
-    }
-    const found = findUnansweredStep(history)
+    const history = await run().catch((error: unknown) => {
+      if (!(error instanceof TargetLost && mayRetry)) throw error
+      lost.push(error.reason)
+    })
+    if (!history) continue
+    const [found] = history.records.flatMap(({ stepIndex, outcomes }) =>
+      outcomes.flatMap((one) => (one.kind === 'unknown' ? { ...one, stepIndex } : [])),
+    )
     if (!found || found.stepIndex === lostAt || !mayRetry) return { history, lost }
     lostAt = found.stepIndex
     lost.push(`step ${found.stepIndex + 1} of ${history.records.length}: ${found.detail}`)
   }
-}
-
-async function catchTargetLost(run: () => Promise<History>): Promise<History | TargetLost> {
-  try {
-    return await run()
-  } catch (error) {
-    if (error instanceof TargetLost) return error
-    throw error
-  }
-}
-
-/** Finds the first statement that got no response. */
-function findUnansweredStep({
-  records,
-}: History): { stepIndex: number; detail: string } | undefined {
-  for (const { stepIndex, outcomes } of records) {
-    const unknown = outcomes.find((outcome): outcome is Unknown => outcome.kind === 'unknown')
-    if (unknown) return { stepIndex, detail: unknown.detail }
-  }
-  return undefined
 }

@@ -19,7 +19,7 @@ import { absentTarget } from '../../targets/absent.js'
 import { isStandalone } from './reference-crash.js'
 
 /** Returns the evidence that a run with the reference as its subject, and no reference, would have. */
-export function isolateReference({ plan, reference }: Evidence): Evidence {
+export function isolateReference({ plan, reference }: Omit<Evidence, 'subject'>): Evidence {
   const records = reference.records.map((one) => ({ ...one, outcomes: [], status: undefined }))
   return { plan, reference: { target: absentTarget.facts, records, state: [] }, subject: reference }
 }

@@ -17,10 +17,10 @@ import {
   type Verdict,
   verdictOf,
 } from '../../core/verdict.js'
-import { absentTarget } from '../../targets/absent.js'
 import { type NodeStop, ServerWatch } from './controls/server-watch.js'
 import { ignoreLossOrInterrupt } from './cut-short.js'
 import { buildWithheldHistory } from './reference-crash.js'
+import { isolateReference } from './shared-mismatches.js'
 import type { Sides, Trial, TrialSettings } from './trial-settings.js'
 
 interface WatchedRun {
@@ -131,11 +131,8 @@ export function buildStopTrial(
     subject: `they never reach ${nodes.join(', ')}`,
     ignored: [],
   }
-  const unanswered = records.map((one) => ({ ...one, outcomes: [], status: undefined }))
   const evidence: Evidence = {
-    plan,
-    reference: { target: absentTarget.facts, records: unanswered, state: [] },
-    subject: { target: facts, records, state: [] },
+    ...isolateReference({ plan, reference: { target: facts, records, state: [] } }),
     // No result of the reference matters, so it need not run again.
     unrepeated: { answers: [], objects: [] },
   }

@@ -93,3 +93,9 @@ export interface WorkerWatch extends Required<Pick<TrialSettings, 'onStep' | 'on
   /** Returns whether the case has to run again alone, because a connection was lost meanwhile. */
   end(hasPassed: boolean): boolean
 }
+
+/** For executions on another target, whose events the run's listeners would attribute to the subject. */
+export function dropListeners(settings: TrialSettings): TrialSettings {
+  const { timeoutMs, nowNs, nextScope, checkpointsMax, signal } = settings
+  return { timeoutMs, nowNs, nextScope, checkpointsMax, signal }
+}

@@ -22,12 +22,14 @@ import { followFaults } from './follow-faults.js'
 import { type ResolvedEvidence, resolveLostCommits } from './indeterminate-commits.js'
 import { listPlacedMismatches } from './ledger.js'
 import { observeExecutions } from './observe.js'
+import type { OneSide } from './one-side.js'
 import {
   type BothSides,
   collectOracleChecks,
   describeBothSides,
   executeOnTarget,
   keepExecutedSteps,
+  repeatAsReference,
   runOnCrashScreen,
   selectOraclesForPlan,
 } from './one-side.js'
@@ -107,37 +109,20 @@ async function executeAndJudge(
   }
   const [reference, subject] = await executeOnBoth(plan, sides, { asReference, asSubject })
   if (hasCrashed(reference)) return [judgeWithOracles({ plan, reference, subject }, sides, oracles)]
+  const again = { ...asReference, scope: undefined, watch: undefined }
   return judgeEveryRun(subject, async (run) => {
     const sent = keepExecutedSteps(plan, run)
-    const again = { ...asReference, scope: undefined, watch: undefined }
     const expected = sent === plan ? reference : await executeOnTarget(sent, sides.reference, again)
-    return judgeRun({ plan: sent, reference: expected, subject: run }, sides, asReference)
+    return judgeRun({ plan: sent, reference: expected, subject: run }, sides, again)
   })
 }
 
-async function judgeRun(
-  executed: Evidence,
-  sides: Sides,
-  asReference: BothSides['asReference'],
-): Promise<Trial> {
-  const { settings, oracles } = asReference
-  const { evidence, commits } = await followSubject(executed, sides, {
-    settings,
-    oracles,
-  })
-  const repeated = await markNondeterministicResults(evidence, sides, { settings, oracles })
-  const trial = await judgeWithDeferredChecks(repeated, {
-    sides,
-    oracles,
-    askReference: () =>
-      executeWithRejections(evidence, (accepted) =>
-        executeOnTarget(accepted, sides.reference, {
-          ...asReference,
-          scope: undefined,
-          watch: undefined,
-        }),
-      ),
-  })
+async function judgeRun(executed: Evidence, sides: Sides, asReference: OneSide): Promise<Trial> {
+  const { evidence, commits } = await followSubject(executed, sides, asReference)
+  const repeated = asReference.settings.repeatsReference
+    ? await markNondeterministicResults(evidence, sides, asReference)
+    : evidence
+  const trial = await judgeWithDeferredChecks(repeated, sides, asReference)
   return commits.length > 0 ? { ...trial, commits } : trial
 }
 
@@ -206,8 +191,10 @@ async function executeOnBoth(
  */
 async function judgeWithDeferredChecks(
   evidence: Evidence,
-  { sides, oracles, askReference }: DeferredCheckContext,
+  sides: Sides,
+  asReference: OneSide,
 ): Promise<Trial> {
+  const { oracles } = asReference
   const trial = judgeWithOracles(evidence, sides, oracles)
   const asked = new Set(evidence.subject.checks?.map(({ check }) => check.oracle))
   for (const { check } of evidence.reference.checks ?? []) asked.delete(check.oracle)
@@ -222,35 +209,23 @@ async function judgeWithDeferredChecks(
         oracle.needsReferenceChecks?.(evidence)),
   )
   if (!needsReference || isAbsent(sides.reference.facts)) return trial
-  const { checks } = await askReference()
-  return judgeWithOracles(
-    { ...evidence, reference: { ...evidence.reference, checks } },
-    sides,
-    oracles,
-  )
+  const { checks } = await repeatAsReference(evidence, sides.reference, asReference)
+  const reference = { ...evidence.reference, checks }
+  return judgeWithOracles({ ...evidence, reference }, sides, oracles)
 }
 
-interface DeferredCheckContext {
-  readonly sides: Sides
-  readonly oracles: readonly Oracle[]
-  readonly askReference: () => Promise<History>
-}
-
-/**
- * If `repeatsReference` is set, reruns the reference and adds its nondeterministic results to the
- * evidence.
- */
+/** Reruns the reference, and adds its nondeterministic results to the evidence. */
 export async function markNondeterministicResults(
   evidence: Evidence,
   { reference, profile }: Sides,
-  { settings, oracles }: { readonly settings: TrialSettings; readonly oracles: readonly Oracle[] },
+  { settings, oracles }: Pick<OneSide, 'settings' | 'oracles'>,
 ): Promise<Evidence> {
-  if (!settings.repeatsReference) return evidence
-  const { plan } = evidence
-  const again = await executeWithRejections(evidence, (accepted) =>
-    executeOnTarget(accepted, reference, { settings, oracles, profile }),
+  const again = await repeatAsReference(evidence, reference, { settings, oracles, profile })
+  const found = findNondeterministicResults(
+    evidence.plan,
+    { first: evidence.reference, again },
+    profile,
   )
-  const found = findNondeterministicResults(plan, { first: evidence.reference, again }, profile)
   return { ...evidence, unrepeated: mergeNondeterministic([evidence.unrepeated ?? found, found]) }
 }
 
@@ -262,7 +237,7 @@ export async function markNondeterministicResults(
 export async function followSubject(
   executed: Evidence,
   { reference, profile }: Sides,
-  { settings, oracles }: { readonly settings: TrialSettings; readonly oracles: readonly Oracle[] },
+  { settings, oracles }: Pick<OneSide, 'settings' | 'oracles'>,
 ): Promise<ResolvedEvidence> {
   const runReference = (plan: Plan, some = oracles) =>
     executeOnTarget(plan, reference, { settings, oracles: some, profile })

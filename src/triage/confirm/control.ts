@@ -1,21 +1,16 @@
 import { hasInjectedFault } from '../../compare/unread-state.js'
-import type { Mismatch } from '../../core/verdict.js'
 import { ServerWatch } from '../../execute/both-sides/controls/server-watch.js'
 import { describeStop, mayHaveUsed } from '../../execute/both-sides/stopped-nodes.js'
-import type { Sides, Trial, TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { isConclusiveWithoutRerun } from '../../execute/both-sides/unanswered.js'
-
-interface Shown {
-  readonly trial: Trial
-  readonly mismatch: Mismatch
-}
+import type { MismatchTrial } from '../reduce/candidates.js'
 
 /**
  * A broken server fails every case, so a rerun confirms a mismatch only if a control passes just then. Returns why it
  * does not. Throws TargetLost and Interrupted.
  */
 export async function findFailedControl(
-  shown: Shown,
+  shown: MismatchTrial,
   { subject }: Sides,
   { timeoutMs, signal }: TrialSettings,
 ): Promise<string | undefined> {
@@ -34,7 +29,7 @@ export async function findFailedControl(
 
 /** Returns why the mismatch cannot be rerun, if it needs a node that has stopped since. */
 export function explainStoppedNode(
-  { trial: { evidence }, mismatch }: Shown,
+  { trial: { evidence }, mismatch }: MismatchTrial,
   { subject }: Pick<Sides, 'subject'>,
 ): string | undefined {
   const { records, state } = evidence.subject

@@ -3,6 +3,7 @@ import type { Assertion } from '../../core/assertion.js'
 import type { Evidence } from '../../core/history.js'
 import { LOCATION } from '../../core/mismatch-location.js'
 import type { Profile } from '../../core/profile.js'
+import type { Verdict } from '../../core/verdict.js'
 import { type Mismatch, mismatchesIn, type Oracle, verdictOf } from '../../core/verdict.js'
 import type { CaseDifference } from '../group/case-difference.js'
 import {
@@ -20,15 +21,14 @@ export type MismatchPredicate = (
 
 /** Makes an oracle report only the wanted mismatches, so that reduction cannot drift to another bug. */
 export function focusOracle(oracle: Oracle, isWanted: MismatchPredicate): Oracle {
-  const judge: Oracle['judge'] = (evidence, profile) => {
-    const verdict = oracle.judge(evidence, profile)
-    if (verdict.kind !== 'mismatch') return verdict
-    return verdictOf(
-      mismatchesIn(verdict).filter((one) => isWanted(one, evidence, profile)),
-      verdict.ignored,
-    )
-  }
+  const judge: Oracle['judge'] = (evidence, profile) =>
+    filterMismatches(oracle.judge(evidence, profile), (one) => isWanted(one, evidence, profile))
   return { ...oracle, judge }
+}
+
+export function filterMismatches(verdict: Verdict, isKept: (one: Mismatch) => boolean): Verdict {
+  if (verdict.kind !== 'mismatch') return verdict
+  return verdictOf(mismatchesIn(verdict).filter(isKept), verdict.ignored)
 }
 
 /**

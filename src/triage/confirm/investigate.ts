@@ -24,6 +24,7 @@ import {
   type FoundMismatch,
   type MismatchSignature,
 } from '../group/identity/signature.js'
+import { buildObserved } from '../group/unreduced.js'
 import { buildOracleQueryFilter, embedOracleQuery } from '../reduce/embed-oracle-query.js'
 import { type ReplacedHistory, replaceHistory } from '../reduce/history/replace-history.js'
 import { tryTemplates } from '../reduce/repro-templates.js'
@@ -44,7 +45,6 @@ import type {
   InvestigationResult,
   ShrinkProgress,
 } from './investigation.js'
-import { buildObserved } from './observed.js'
 import { isOnlyLag } from './only-lag.js'
 import { findDoubt, isConfirmed, rerun } from './reruns.js'
 import { investigateStop } from './stopped-node.js'

@@ -49,7 +49,7 @@ export async function isolateDifference(
   const before = others.slice(0, others.indexOf(difference))
   for (const gone of [
     listStepsUnneededByQuery(difference, trial),
-    collectMismatchStepIndexes(before),
+    new Set(before.flatMap(({ mismatch }) => mismatch.stepIndex ?? [])),
   ]) {
     if (difference.mismatch.stepIndex !== undefined) gone.delete(difference.mismatch.stepIndex)
     if (gone.size === 0) continue
@@ -78,10 +78,6 @@ function listStepsUnneededByQuery(
   const gone = new Set(sql && isRead(sql) && !plan.clients ? all.keys() : [])
   if (same && oracle.judgesSubjectAlone) gone.delete(all.findIndex((one) => one?.same === same))
   return gone
-}
-
-function collectMismatchStepIndexes(differences: readonly CaseDifference[]): Set<number> {
-  return new Set(differences.flatMap(({ mismatch }) => mismatch.stepIndex ?? []))
 }
 
 function isSame(one: CaseDifference, other: CaseDifference): boolean {

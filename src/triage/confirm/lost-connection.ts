@@ -12,6 +12,7 @@ import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settin
 import { buildLossMismatch, unanswered } from '../../execute/both-sides/unanswered.js'
 import { findLostOutcome } from '../../execute/ends-connection.js'
 import type { LostConnection, PlanProgress } from '../../execute/execute.js'
+import { NOT_RUN } from '../../execute/replies.js'
 import { PROBE_WORKLOAD } from '../../report/case-tables.js'
 import type { EventBody } from '../../report/events.js'
 import { parseOwnName } from '../../targets/own-names.js'
@@ -89,13 +90,11 @@ export function buildInternalLoss(
     statements.map((one) => ({ ...one, sql: replaceGeneratedNames(one.sql) })),
   )
   const records = plan.steps.map(({ session }, stepIndex) => ({
+    ...NOT_RUN,
     stepIndex,
     session,
-    invokedNs: 0n,
-    completedNs: 0n,
     // The other statements' results do not matter, because none of them lost the connection.
     outcomes: stepIndex === statements.length - 1 ? [outcome] : [],
-    status: undefined,
   }))
   return { plan, records }
 }

@@ -4,6 +4,7 @@ import {
   attachObservations,
   getObservation,
   isLogged,
+  listLogged,
   listPlacedMismatches,
   type Observation,
   type PlacedMismatch,
@@ -54,8 +55,6 @@ export function listObservations({ mismatch, part }: CaseDifference): readonly O
 export function excuseVanished(before: Trial, after: Trial, excuse: Excuse): Trial {
   const { execution } = before
   if (!execution || after === before) return after
-  const listLogged = (trial: Trial): Observation[] =>
-    listPlacedMismatches(trial).flatMap(({ mismatch }) => getObservation(mismatch) ?? [])
   const earlier = Map.groupBy(listPlacedMismatches(before), ({ mismatch }) => mismatch.stepIndex)
   const trial = attachObservations({ ...after, execution }, (one) => {
     const atStep = (earlier.get(one.mismatch.stepIndex) ?? []) as PlacedMismatch[]

@@ -1,11 +1,11 @@
 import type { Evidence } from '../../core/history.js'
 import type { Target } from '../../core/target.js'
 import { listPlacedMismatches } from '../../execute/both-sides/ledger.js'
-import { executeOnTarget } from '../../execute/both-sides/one-side.js'
-import { executeWithRejections } from '../../execute/both-sides/permitted-rejections.js'
+import { repeatAsReference } from '../../execute/both-sides/one-side.js'
 import { recurs } from '../../execute/both-sides/recurrence.js'
 import { tryPlan } from '../../execute/both-sides/trial.js'
-import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { dropListeners } from '../../execute/both-sides/trial-settings.js'
 import type { Investigation } from '../confirm/investigation.js'
 import type { CaseDifference } from '../group/case-difference.js'
 
@@ -20,10 +20,8 @@ export async function listInherited(
 ): Promise<readonly CaseDifference[]> {
   const evidence = differences[0]?.evidence
   if (!evidence || evidence.concurrent) return []
-  const { timeoutMs, nowNs, nextScope, checkpointsMax, signal } = options.settings
-  // The listeners in the run's settings would attribute these executions to the subject.
-  const settings = { timeoutMs, nowNs, nextScope, checkpointsMax, signal }
-  const question = { differences, evidence, settings }
+  const oracles = [...new Set(differences.map(({ oracle }) => oracle))]
+  const question = { differences, evidence, oracles, settings: dropListeners(options.settings) }
   const version = (await options.perturbed()).find(({ path }) => path === 'version')
   return [
     ...(options.baseline ? await listOfBaseline(question, options.baseline) : []),
@@ -31,17 +29,15 @@ export async function listInherited(
   ]
 }
 
-interface Question {
+interface Question extends Pick<Investigation, 'oracles' | 'settings'> {
   readonly differences: readonly CaseDifference[]
   readonly evidence: Evidence
-  readonly settings: TrialSettings
 }
 
 async function listOfBaseline(
-  { differences, evidence, settings }: Question,
+  { differences, evidence, oracles, settings }: Question,
   baseline: Sides,
 ): Promise<readonly CaseDifference[]> {
-  const oracles = [...new Set(differences.map(({ oracle }) => oracle))]
   const theirs = listPlacedMismatches(await tryPlan(evidence.plan, baseline, oracles, settings))
   return differences.filter(({ oracle, mismatch }) =>
     theirs.some(
@@ -53,14 +49,11 @@ async function listOfBaseline(
 }
 
 async function listOfVersion(
-  { differences, evidence, settings }: Question,
+  { differences, evidence, oracles, settings }: Question,
   version: Target,
   { profile }: Sides,
 ): Promise<readonly CaseDifference[]> {
-  const oracles = [...new Set(differences.map(({ oracle }) => oracle))]
-  const reference = await executeWithRejections(evidence, (plan) =>
-    executeOnTarget(plan, version, { settings, oracles, profile }),
-  )
+  const reference = await repeatAsReference(evidence, version, { settings, oracles, profile })
   const again = { ...evidence, reference }
   return oracles.flatMap((oracle) => {
     const own = differences.filter((one) => one.oracle === oracle)

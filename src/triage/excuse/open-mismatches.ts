@@ -6,16 +6,16 @@ import type { CaseId, Step } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { isDataMismatch } from '../../core/severity.js'
 import { getObjectName } from '../../core/state.js'
-import { mismatchesIn, verdictOf } from '../../core/verdict.js'
 import {
   getObservation,
   type Ledger,
   type LoggedExecution,
-  listPlacedMismatches,
+  listLogged,
   type Observation,
 } from '../../execute/both-sides/ledger.js'
 import { recurs } from '../../execute/both-sides/recurrence.js'
 import type { Trial } from '../../execute/both-sides/trial-settings.js'
+import { filterMismatches } from '../confirm/focus-oracle.js'
 import { listCaseDifferences } from '../group/differences.js'
 import { countExcusedParts, excuseObservation, listObservations } from './excuses.js'
 import type { KnownDifferences } from './known/known-differences.js'
@@ -47,9 +47,7 @@ export class OpenMismatches {
 
   /** Notes that triage has queued the mismatches of a trial. */
   receive(trial: Trial, from: CaseId): void {
-    const own = listPlacedMismatches(trial).flatMap(
-      ({ mismatch }) => getObservation(mismatch) ?? [],
-    )
+    const own = listLogged(trial)
     const executions = new Set(own.map(({ execution }) => execution))
     for (const one of executions) one.isReceived = true
     for (const one of own) if (one.kind === 'crash') this.crashes.add(one)
@@ -212,12 +210,9 @@ function countExcuses({ observations }: LoggedExecution): number {
 
 function keepObservations(trial: Trial, kept: readonly Observation[]): Trial {
   const isKept = new Set<Observation | undefined>(kept)
-  const verdicts = trial.verdicts.map(({ oracle, verdict }) => {
-    const own = mismatchesIn(verdict).filter((one) => isKept.has(getObservation(one)))
-    return {
-      oracle,
-      verdict: verdict.kind === 'mismatch' ? verdictOf(own, verdict.ignored) : verdict,
-    }
-  })
+  const verdicts = trial.verdicts.map(({ oracle, verdict }) => ({
+    oracle,
+    verdict: filterMismatches(verdict, (one) => isKept.has(getObservation(one))),
+  }))
   return { ...trial, verdicts }
 }

@@ -7,8 +7,7 @@ import type { Profile } from '../../core/profile.js'
 import { isFatalMismatch } from '../../core/severity.js'
 import type { Target } from '../../core/target.js'
 import { comparesServers, type Mismatch, mismatchesIn, type Oracle } from '../../core/verdict.js'
-import { executeOnTarget } from '../../execute/both-sides/one-side.js'
-import { executeWithRejections } from '../../execute/both-sides/permitted-rejections.js'
+import { repeatAsReference } from '../../execute/both-sides/one-side.js'
 import { judgeSubject } from '../../execute/both-sides/shared-mismatches.js'
 import { judgeWithOracles, type Trial } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
@@ -78,7 +77,6 @@ export async function checkReferenceStability(
   // Nodes must agree with each other whether or not the reference is deterministic.
   if (comparesServers(oracle, trial.evidence)) return { found: { trial, oracle, mismatch } }
   const { evidence } = trial
-  const { plan, reference } = evidence
   const error = await findErrorFromOtherClient({ trial, oracle, mismatch }, sides, options.settings)
   if (error)
     return {
@@ -87,13 +85,7 @@ export async function checkReferenceStability(
   const again = await rerunOnReferences(evidence, sides, options)
   const unrepeated = collectNondeterministic(again, evidence, sides.profile)
   const judge = (subject: History, left: Unrepeated | undefined) =>
-    mismatchesIn(
-      judgeSubject(
-        oracle,
-        { ...evidence, plan, reference, subject, unrepeated: left },
-        sides.profile,
-      ),
-    )
+    mismatchesIn(judgeSubject(oracle, { ...evidence, subject, unrepeated: left }, sides.profile))
   const isWhole = !hasNondeterministicResults({ ...evidence, unrepeated })
   const left = isWhole ? [mismatch] : judge(evidence.subject, unrepeated)
   const same = left.find(
@@ -152,12 +144,14 @@ async function rerunOnReferences(
   const others = perturbed.filter(({ path }) => path === 'engine' || path === 'optimizer')
   const rerun = async (
     { what, path, open }: ReferenceVariant | typeof again,
-    given: Plan = evidence.plan,
+    plan: Plan = evidence.plan,
   ): Promise<Repetition> => {
     const target = await open()
-    const whole = await executeWithRejections({ ...evidence, plan: given }, (plan) =>
-      executeOnTarget(plan, target, { settings, oracles, profile }),
-    )
+    const whole = await repeatAsReference({ ...evidence, plan }, target, {
+      settings,
+      oracles,
+      profile,
+    })
     return { what, path, target, history: discountVariantFailures(whole, evidence, profile) }
   }
   const runs = [again, ...others].map((one) => rerun(one))

@@ -2,15 +2,16 @@ import type { CaseId } from '../../core/plan.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
 import { findFirstMismatch, type Trial } from '../../execute/both-sides/trial.js'
 import type { TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import { dropListeners } from '../../execute/both-sides/trial-settings.js'
 import { retryAfterTargetLoss } from '../../execute/both-sides/until-reached.js'
 import { isSmokeCheck } from '../../report/case-tables.js'
 import { isAbsent } from '../../targets/absent.js'
+import type { Conclusions } from '../conclusions.js'
 import type { FindingsOptions, LearningSides } from '../findings-options.js'
 import { type CaseDifference, markVerifiedWrite } from '../group/case-difference.js'
 import { type CaseDifferences, listCaseDifferences } from '../group/differences.js'
 import { isSystematicMismatch } from '../group/identity/difference-key.js'
 import type { TriageClock } from '../triage-clock.js'
-import type { Conclusions } from './conclusions.js'
 import { excuseDifference } from './excuses.js'
 import { listInherited } from './inherited.js'
 import { judgeDeterministicResults, type Repetition } from './reference-stability.js'
@@ -134,13 +135,8 @@ export class Screening {
     )
     if (this.sides.reference.facts.profile !== 'ducklake' || unexplained.length === 0) return all
     const { settings, oracles, perturbed } = this.options
-    const { timeoutMs, nowNs, nextScope, checkpointsMax, signal } = settings
-    const bugs = await findClientBugs(unexplained, this.sides, {
-      // The listeners in the run's settings would attribute this server's events to the subject.
-      settings: { timeoutMs, nowNs, nextScope, checkpointsMax, signal },
-      oracles,
-      perturbed: await perturbed(),
-    })
+    const options = { settings: dropListeners(settings), oracles, perturbed: await perturbed() }
+    const bugs = await findClientBugs(unexplained, this.sides, options)
     for (const [difference, bug] of bugs) {
       this.parts.upstream.add(bug, from)
       excuseDifference(difference, { reason: 'upstream', evidence: bug.attribution.sentence })

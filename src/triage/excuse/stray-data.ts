@@ -1,3 +1,4 @@
+import { addUnsentRows } from '../../compare/state-mismatch.js'
 import { findNondeterministicResults, mergeNondeterministic } from '../../compare/unrepeated.js'
 import type { Evidence, History, Unrepeated } from '../../core/history.js'
 import { isDataMismatch } from '../../core/severity.js'
@@ -74,11 +75,7 @@ function findStrayChoice(
 function completeTables({ reference, subject }: Evidence): History {
   const [[expected], [own, ...others]] = [reference.state, subject.state]
   if (expected?.kind !== 'state' || own?.kind !== 'state') return subject
-  const same = [...(expected.tables ?? [])].filter(
-    ([key]) => expected.objects.get(key) === own.objects.get(key),
-  )
-  const tables = new Map([...same, ...(own.tables ?? [])])
-  return { ...subject, state: [{ ...own, tables }, ...others] }
+  return { ...subject, state: [addUnsentRows(own, expected), ...others] }
 }
 
 /** Judges the original execution again, with a rerun on the subject in place of the reference. */

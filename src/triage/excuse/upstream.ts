@@ -7,7 +7,9 @@ import { isCrashOrInternalError, isStandalone } from '../../execute/both-sides/r
 import { isolateReference, judgeReference } from '../../execute/both-sides/shared-mismatches.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { dropListeners } from '../../execute/both-sides/trial-settings.js'
 import { unanswered } from '../../execute/both-sides/unanswered.js'
+import { NOT_RUN } from '../../execute/replies.js'
 import { NOT_TRIAGED } from '../../report/findings.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { absentTarget } from '../../targets/absent.js'
@@ -47,14 +49,7 @@ function embedFailedCheck(evidence: Evidence): Evidence {
   if (!check || !outcome) return isolateReference(evidence)
   const { session, statement, after } = check
   const steps = plan.steps.slice(0, after + 1)
-  const record = {
-    stepIndex: steps.length,
-    session,
-    outcomes: [outcome],
-    status: undefined,
-    invokedNs: 0n,
-    completedNs: 0n,
-  }
+  const record = { ...NOT_RUN, stepIndex: steps.length, session, outcomes: [outcome] }
   return isolateReference({
     ...evidence,
     plan: { ...plan, steps: [...steps, { kind: 'statement', session, statement }] },
@@ -111,7 +106,6 @@ export class UpstreamFindings {
     if (!seen) return
     const { oracle, mismatch } = seen.difference
     const { settings, confirm, reduceBudgetMs, nowMs, signal, grammar, tell } = this.options
-    const { timeoutMs, nowNs, nextScope, checkpointsMax } = settings
     const found = { trial: seen.trial, oracle, mismatch }
     const result = await investigateMismatch(found, this.getOrigin(seen), seen.sides, {
       confirm,
@@ -119,7 +113,7 @@ export class UpstreamFindings {
       signal,
       grammar,
       tell,
-      settings: { timeoutMs, nowNs, nextScope, checkpointsMax, signal: settings.signal },
+      settings: dropListeners(settings),
       oracles: [oracle],
       reduceBudgetMs: Math.min(reduceBudgetMs, limitMs),
       perturbed: async () => [],

@@ -103,11 +103,8 @@ export async function findClientBugs(
 
 /** An error's text holds paths, so the key stands for it. */
 function isSameDifference(one: CaseDifference, other: CaseDifference): boolean {
-  const [own, its] = [
-    { ...one, trial: one },
-    { ...other, trial: other },
-  ]
   if (one.key.shows !== other.key.shows || one.mismatch.stepIndex !== other.mismatch.stepIndex)
     return false
-  return one.key.kind === 'outcome' ? isSamePlace(own, its) : recurs(own, its)
+  const isSame = one.key.kind === 'outcome' ? isSamePlace : recurs
+  return isSame({ ...one, trial: one }, { ...other, trial: other })
 }

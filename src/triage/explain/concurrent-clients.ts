@@ -1,13 +1,7 @@
 import { isDataMismatch } from '../../core/severity.js'
 import type { CaseDifference } from '../group/case-difference.js'
 import { type Replay, replayInterleaved, replaySerially } from '../reduce/lockstep.js'
-import {
-  type Cause,
-  type Explanation,
-  retryUntilReachable,
-  searchCause,
-  type TriageTask,
-} from './explanation.js'
+import { type Cause, type Explanation, searchCause, type TriageTask } from './explanation.js'
 
 export const concurrentClients: Explanation = {
   explain: async (task) =>
@@ -41,9 +35,7 @@ async function tryReplay(
 ): Promise<CaseDifference | undefined> {
   const { context, found } = task
   const replay = () =>
-    retryUntilReachable(task, () =>
-      searchCause(task, ({ investigation }) => order(found, { ...context, investigation })),
-    )
+    searchCause(task, ({ investigation }) => order(found, { ...context, investigation }))
   const first = await replay()
   if (!first) return undefined
   if (

@@ -102,7 +102,9 @@ export function searchCause<T>(
   task: TriageTask,
   experiment: (limited: TriageTask) => Promise<T>,
 ): Promise<T | undefined> {
-  return task.context.known.isEmpty ? withinBudget(task, experiment) : experiment(task)
+  return retryUntilReachable(task, () =>
+    task.context.known.isEmpty ? withinBudget(task, experiment) : experiment(task),
+  )
 }
 
 export function retryUntilReachable<T>({ context }: TriageTask, act: () => Promise<T>): Promise<T> {

@@ -1,10 +1,16 @@
-import { compareWithReference, findRows, subtractRows } from '../../compare/state-mismatch.js'
+import {
+  compareWithReference,
+  findRows,
+  hasSameRows,
+  subtractRows,
+} from '../../compare/state-mismatch.js'
+import { omitColumns } from '../../compare/table-columns.js'
 import type { Evidence } from '../../core/history.js'
 import { ALL_VOLATILE, type Replica } from '../../core/replicas.js'
 import { parseKey, ROWS_KEY, type TableRows } from '../../core/state.js'
-import { markNondeterministicResults, tryPlan } from '../../execute/both-sides/trial.js'
+import { tryPlan } from '../../execute/both-sides/trial.js'
 import type { WriteKind } from '../group/identity/write-kind.js'
-import { type Search, takeCommittedPrefix } from './wrong-write.js'
+import { markVarying, type Search, takeCommittedPrefix } from './wrong-write.js'
 
 /** A table that a write left wrong, without its varying columns. */
 interface WrittenTable {
@@ -24,16 +30,13 @@ export async function isLostUnlikeKnown(
 ): Promise<boolean> {
   if (search.isOfNodes || kind.isCommit || (kind.effect ?? 'changed') !== 'changed') return false
   const tables = await readWrittenTables(evidence, stepIndex, search)
-  if (tables.length === 0 || !tables.every(isUnchanged)) return false
+  if (tables.length === 0 || !tables.every((one) => hasSameRows(one.before, one.actual)))
+    return false
   const own = await tryPlan(kind.plan, search.sides, [], search.investigation.settings)
   const known = await readWrittenTables(own.evidence, kind.plan.steps.length - 1, search)
   if (known.length === 0 || !known.every(hasOnlyNewWrongRows)) return false
   const stored = new Set(known.flatMap(listWrongValues))
   return !tables.flatMap(listWrongValues).some((value) => stored.has(value))
-}
-
-function isUnchanged({ before, actual }: WrittenTable): boolean {
-  return before.rows.length === actual.rows.length && subtractRows(actual, before).length === 0
 }
 
 /** Whether the table has the right number of rows, and the write has changed each wrong one. */
@@ -56,15 +59,14 @@ function listWrongValues({ expected, actual }: WrittenTable): readonly (string |
 async function readWrittenTables(
   evidence: Evidence,
   stepIndex: number,
-  { sides, investigation }: Search,
+  search: Search,
 ): Promise<readonly WrittenTable[]> {
+  const { sides, investigation } = search
   const { settings } = investigation
   const oracles = investigation.oracles.filter(({ readsState }) => readsState === true)
   const runUpTo = async (count: number): Promise<Evidence> =>
     (await tryPlan(takeCommittedPrefix(evidence, count), sides, oracles, settings)).evidence
-  const ran = await runUpTo(stepIndex + 1)
-  const repeated = { settings: { ...settings, repeatsReference: !ran.unrepeated }, oracles }
-  const after = compareWithReference(await markNondeterministicResults(ran, sides, repeated))
+  const after = compareWithReference(await markVarying(await runUpTo(stepIndex + 1), search))
   const earlier = compareWithReference(await runUpTo(stepIndex))
   if (!after || !earlier) return []
   const keys = after.keys.filter((key) => key.startsWith(ROWS_KEY) && !parseKey(key).point)
@@ -83,10 +85,5 @@ function readStableColumns(
   varying: readonly string[],
 ): TableRows | undefined {
   const table = findRows(key, state)
-  if (!table || varying.includes(ALL_VOLATILE)) return undefined
-  const isStable = (_: unknown, at: number): boolean => !varying.includes(table.columns[at] ?? '')
-  return {
-    columns: table.columns.filter(isStable),
-    rows: table.rows.map((row) => row.filter(isStable)),
-  }
+  return table && !varying.includes(ALL_VOLATILE) ? omitColumns(table, varying) : undefined
 }

@@ -144,6 +144,10 @@ async function findRoute(
   const { plan } = finding.case
   const { facts, control } = sides.subject
   const kinds = listCulpritKinds(finding)
+  const describeRole = (isLeader: boolean, doubt = ''): NeededVariation => {
+    const name = isLeader ? 'leader' : 'follower'
+    return { name, phrase: VARIATIONS.find((one) => one.name === name)?.phrase + doubt, kinds }
+  }
   if (rotatesCases(facts.topology)) {
     const routes = facts.nodes.map((_, at) => ({ ...plan, via: (plan.via ?? 0) + at }))
     const [failing, passing] = (await findContrast(routes, run, 1)) ?? []
@@ -151,23 +155,17 @@ async function findRoute(
     const leader = await control?.leader()
     const [wrong, right] = [failing, passing].map(findNode)
     const role = leader && [wrong, right].indexOf(control?.addressOf(leader) ?? leader)
-    const value = VARIATIONS.find(({ name }) => name === (role === 0 ? 'leader' : 'follower'))
     const phrase = `through some nodes: it fails through ${wrong}, and passes through ${right}`
-    return [
-      role === 0 || role === 1 ? { ...pickNames(value), kinds } : { name: 'node', phrase, kinds },
-    ]
+    return [role === 0 || role === 1 ? describeRole(role === 0) : { name: 'node', phrase, kinds }]
   }
   if (facts.topology && facts.topology.writes !== 'all') return []
   const routes = [setRole(plan, 'follower'), setRole(plan, 'leader')]
   const [failing, passing] = (await findContrast(routes, run, 0)) ?? []
   if (!failing || !passing) return []
   const isLeader = !failing.evidence.plan.sessions.some(({ node }) => node === 'follower')
-  const { name, phrase } = pickNames(
-    VARIATIONS.find((one) => one.name === (isLeader ? 'leader' : 'follower')),
-  )
   const isKnown = control !== undefined || sides.profile.leaderQuery !== undefined
   const doubt = isKnown ? '' : ` (if ${findNode(isLeader ? failing : passing)} is the leader)`
-  return [{ name, phrase: phrase + doubt, kinds }]
+  return [describeRole(isLeader, doubt)]
 }
 
 /** Returns a run that fails, and an earlier one that passes on another route. The first routes are known to fail. */
@@ -187,10 +185,6 @@ async function findContrast(
 
 function findNode({ evidence }: Trial): string {
   return [...(evidence.subject.sessionNodes?.values() ?? [])][0] ?? 'the first node'
-}
-
-function pickNames({ name = '', phrase = '' }: Partial<Variation> = {}) {
-  return { name, phrase }
 }
 
 /** The kinds of statement come from the first list of suspects that has the variation. */

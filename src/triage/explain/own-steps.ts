@@ -15,12 +15,7 @@ import { keepOwnSteps } from '../reduce/plans/steps.js'
 import { normalizePlan } from '../reduce/plans/tidy.js'
 import { getStepSql } from '../reduce/plans/transactions.js'
 import { truncateEvidenceAfterStep } from '../reduce/up-to-mismatch.js'
-import {
-  type Explanation,
-  retryUntilReachable,
-  searchCause,
-  type TriageTask,
-} from './explanation.js'
+import { type Explanation, searchCause, type TriageTask } from './explanation.js'
 
 /**
  * Reruns a mismatch with only the steps that it depends on: its smoke check or its combination, and their setup. That
@@ -32,7 +27,7 @@ export const ownSteps: Explanation = {
     const { data, mismatch } = waiting.difference
     const isPart = data?.owner !== undefined || mismatch[LOCATION]?.part !== undefined
     if (!isPart && !context.reduceLater) return undefined
-    const alone = await retryUntilReachable(task, () => searchCause(task, reproduceAlone))
+    const alone = await searchCause(task, reproduceAlone)
     if (!alone) return undefined
     const cause = await task.continueWith({ ...waiting, ...alone, whole: waiting.trial })
     if (typeof cause === 'string') context.repeat(cause, waiting.difference)

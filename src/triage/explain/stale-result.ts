@@ -11,7 +11,6 @@ import { listEarlierWrites } from './blame/missed-write.js'
 import {
   type Cause,
   type Explanation,
-  retryUntilReachable,
   runPlan,
   searchCause,
   type TriageTask,
@@ -28,9 +27,7 @@ import {
 export const staleResult: Explanation = {
   async explain(task) {
     for (const bug of STALE_RESULT_BUGS) {
-      const cause = await retryUntilReachable(task, () =>
-        searchCause(task, (limited) => findStaleCause(limited, bug)),
-      )
+      const cause = await searchCause(task, (limited) => findStaleCause(limited, bug))
       if (cause) return { cause }
     }
     return undefined

@@ -321,16 +321,24 @@ async function compareTables(
 
 async function compareEachNode(
   asRun: Evidence,
-  { sides, investigation }: Search,
+  search: Search,
 ): Promise<readonly StateDifference[]> {
-  // A prefix of a case may keep a clock value that the whole case rolls back.
-  const settings = { ...investigation.settings, repeatsReference: !asRun.unrepeated }
-  const oracles = investigation.oracles.filter(({ readsState }) => readsState === true)
-  const evidence = await markNondeterministicResults(asRun, sides, { settings, oracles })
+  const evidence = await markVarying(asRun, search)
   const { subject } = evidence
   return subject.state.flatMap(
     (node) => compareWithReference({ ...evidence, subject: { ...subject, state: [node] } }) ?? [],
   )
+}
+
+/** A prefix of a case may keep a clock value that the whole case rolls back. */
+export async function markVarying(
+  evidence: Evidence,
+  { sides, investigation }: Search,
+): Promise<Evidence> {
+  const oracles = investigation.oracles.filter(({ readsState }) => readsState)
+  return evidence.unrepeated
+    ? evidence
+    : markNondeterministicResults(evidence, sides, { ...investigation, oracles })
 }
 
 type RowDifference = Pick<WrongRows, 'code' | 'facts' | 'summary' | 'reference' | 'subject'>
@@ -374,10 +382,8 @@ async function compareTableRows(
     const tablePresence = findTablePresence(right, said)
     if (!isDataMismatch(difference.mismatch) && !tablePresence) continue
     const summary = tablePresence ? TABLE_PRESENCE[tablePresence] : difference.summary
-    const [reference, subject] = [
-      stripColumnTypes(difference.reference),
-      stripColumnTypes(difference.subject),
-    ]
+    const reference = stripColumnTypes(difference.reference)
+    const subject = stripColumnTypes(difference.subject)
     const facts = { ...difference.facts, ...(tablePresence && { tablePresence }) }
     return { code: difference.code, facts, summary, reference, subject }
   }

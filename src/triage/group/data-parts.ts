@@ -1,10 +1,10 @@
 import { listStepIdentifiers } from '../../compare/affected-objects.js'
 import { hasConsequences } from '../../compare/consequences.js'
+import { hideObjects } from '../../compare/excuse.js'
 import { listWrongData, type WrongData } from '../../compare/wrong-data.js'
-import type { Evidence } from '../../core/history.js'
 import { isSuccess } from '../../core/outcome.js'
 import { listOwnSteps } from '../../core/plan.js'
-import { getObjectName, type NodeState, ROWS_KEY, type StateContents } from '../../core/state.js'
+import { getObjectName, ROWS_KEY } from '../../core/state.js'
 import type { Oracle } from '../../core/verdict.js'
 import { isRead, listStatementKinds } from '../../sql/statement-kind.js'
 import type { KnownDifferences } from '../excuse/known/known-differences.js'
@@ -134,22 +134,6 @@ export function focusOnPart({ oracle, data, evidence, key }: CaseDifference): Or
   )
   for (const own of data.keys) others.delete(getObjectName(own))
   if (others.size === 0) return oracle
-  const keep = <T extends StateContents>(contents: T): T => ({
-    ...contents,
-    objects: new Map([...contents.objects].filter(([one]) => !others.has(getObjectName(one)))),
-  })
-  const hide = (one: NodeState): NodeState => ({
-    ...(one.kind === 'state' ? keep(one) : one),
-    ...(one.replica && { replica: keep(one.replica) }),
-  })
-  const judge: Oracle['judge'] = ({ reference, subject, ...rest }: Evidence, profile) =>
-    oracle.judge(
-      {
-        ...rest,
-        reference: { ...reference, state: reference.state.map(hide) },
-        subject: { ...subject, state: subject.state.map(hide) },
-      },
-      profile,
-    )
-  return { ...oracle, judge }
+  const isOther = (name: string): boolean => others.has(getObjectName(name))
+  return { ...oracle, judge: (all, profile) => oracle.judge(hideObjects(all, isOther), profile) }
 }

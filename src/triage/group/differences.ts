@@ -7,13 +7,7 @@ import type { Profile } from '../../core/profile.js'
 import { isProtocolTestCode } from '../../core/protocol-test.js'
 import { isFatalMismatch, severityRank } from '../../core/severity.js'
 import { FAULTS } from '../../core/symptom.js'
-import {
-  comparesServers,
-  type Mismatch,
-  mismatchesIn,
-  STATE_ORACLE,
-  type Verdict,
-} from '../../core/verdict.js'
+import { comparesServers, type Mismatch, mismatchesIn, STATE_ORACLE } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { isConclusiveWithoutRerun } from '../../execute/both-sides/unanswered.js'
 import { KnownDifferences } from '../excuse/known/known-differences.js'
@@ -238,17 +232,4 @@ function isAlreadyReported(
       modes.includes(printDelivery(sent) ?? 'simple')
     )
   })
-}
-
-export function isSameVerdict(
-  verdict: Verdict,
-  { mismatch, stepIndex, summary, facts }: Mismatch,
-): boolean {
-  return (
-    verdict.kind === 'mismatch' &&
-    verdict.mismatch === mismatch &&
-    verdict.stepIndex === stepIndex &&
-    verdict.summary === summary &&
-    verdict.facts?.name === facts?.name
-  )
 }

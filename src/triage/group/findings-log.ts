@@ -108,14 +108,10 @@ export class FindingsLog implements FindingsRecord {
     // Log the original mismatch too, because reduction may change its type, for example from DATE
     // to TIMESTAMP.
     if (difference.key.kind === 'value' && finding.status === 'confirmed')
-      this.logSeen(finding.id, { trial, difference, from })
+      this.again(finding.id, { trial, difference, from })
   }
 
-  again(id: string, seen: SeenDifference): void {
-    this.logSeen(id, seen)
-  }
-
-  private logSeen(id: string, { difference, trial, from, isConsequence }: SeenDifference): void {
+  again(id: string, { difference, trial, from, isConsequence }: SeenDifference): void {
     const { workload, index } = from
     const { key, mismatch } = difference
     // A systematic mismatch can be recognized again without its results.

@@ -27,12 +27,9 @@ export function buildUnreduced(
   origin: Origin,
 ): Finding {
   const { oracle, mismatch } = difference
-  const { concurrent } = trial.evidence
   const whole = { trial, oracle, mismatch }
-  const found = concurrent
-    ? extractConcurrentExcerpt(whole, concurrent)
-    : (extractQuery(whole) ?? truncateAtMismatch(whole, origin.sides))
-  const finding = buildFinding(found, { ...origin, plan: concurrent?.plan })
+  const query = trial.evidence.concurrent ? undefined : extractQuery(whole)
+  const finding = query ? buildFinding(query, origin) : buildObserved(whole, origin)
   // All wrong tables of one unreduced case would otherwise share an id, and so become one finding.
   const { apart = mismatch.stepIndex === undefined ? difference.regressionGroup : undefined } =
     origin
@@ -92,4 +89,13 @@ function findMismatchOfKind(
   // An id includes the subject's profile, so it differs on another server.
   const difference = ofKind.findLast((one) => build(one).id === header.finding) ?? ofKind.at(-1)
   return difference && { difference, others: all, trial }
+}
+
+/** Builds the finding for a mismatch that no rerun has confirmed. It fails the run. */
+export function buildObserved(found: FoundMismatch, origin: Origin): Finding {
+  const { concurrent } = found.trial.evidence
+  const shown = concurrent
+    ? extractConcurrentExcerpt(found, concurrent)
+    : truncateAtMismatch(found, origin.sides)
+  return buildFinding(shown, { ...origin, plan: concurrent?.plan })
 }

@@ -200,10 +200,7 @@ async function runOnSubject(
       profile: undefined,
       screened: reference,
     })
-    const followed = await followSubject({ plan, reference, subject }, sides, {
-      settings,
-      oracles,
-    })
+    const followed = await followSubject({ plan, reference, subject }, sides, side)
     let trial = judgeWithOracles(followed.evidence, sides, oracles)
     // A candidate may expose a clock value that the original case rolled back or only counted.
     const needsDeterminismCheck =
@@ -212,12 +209,8 @@ async function runOnSubject(
       isDataMismatch(signature.mismatch) &&
       findReproducedMismatch(trial, signature)
     if (settings.repeatsReference || needsDeterminismCheck) {
-      const twice = { settings: { ...settings, repeatsReference: true }, oracles }
-      trial = judgeWithOracles(
-        await markNondeterministicResults(followed.evidence, sides, twice),
-        sides,
-        oracles,
-      )
+      const marked = await markNondeterministicResults(followed.evidence, sides, side)
+      trial = judgeWithOracles(marked, sides, oracles)
     }
     settings.onTrial?.(trial)
     const mismatch = findReproducedMismatch(trial, signature)

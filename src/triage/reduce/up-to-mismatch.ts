@@ -3,7 +3,6 @@ import { type Plan, statementAt } from '../../core/plan.js'
 import { mismatchesIn } from '../../core/verdict.js'
 import { judgeWithOracles } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
-import { isSameVerdict } from '../group/differences.js'
 import type { FoundMismatch } from '../group/identity/signature.js'
 
 /**
@@ -17,8 +16,12 @@ export function truncateAtMismatch(found: FoundMismatch, sides: Sides): FoundMis
   if (cut === evidence || evidence.concurrent || evidence.plan.clients) return found
   const oracles = trial.verdicts.map((verdict) => verdict.oracle)
   const short = judgeWithOracles(cut, sides, oracles)
-  const same = mismatchesIn(oracle.judge(short.evidence, sides.profile)).find((one) =>
-    isSameVerdict(one, mismatch),
+  const same = mismatchesIn(oracle.judge(short.evidence, sides.profile)).find(
+    (one) =>
+      one.mismatch === mismatch.mismatch &&
+      one.stepIndex === mismatch.stepIndex &&
+      one.summary === mismatch.summary &&
+      one.facts?.name === mismatch.facts?.name,
   )
   return same ? { trial: short, oracle, mismatch: same } : found
 }

@@ -1,7 +1,6 @@
 import type { CaseId, Plan } from '../../../core/plan.js'
 import type { Ledger } from '../../../execute/both-sides/ledger.js'
-import { executeOnTarget } from '../../../execute/both-sides/one-side.js'
-import { executeWithRejections } from '../../../execute/both-sides/permitted-rejections.js'
+import { repeatAsReference } from '../../../execute/both-sides/one-side.js'
 import { judgeWithOracles, type Trial } from '../../../execute/both-sides/trial.js'
 import { retryAfterTargetLoss } from '../../../execute/both-sides/until-reached.js'
 import type { Claim } from '../../../report/events.js'
@@ -64,9 +63,7 @@ export async function rerunReference(
   { sides, settings, oracles }: CheckContext,
 ): Promise<CheckedRun> {
   const { profile } = sides
-  const history = await executeWithRejections(evidence, (plan) =>
-    executeOnTarget(plan, sides.reference, { settings, oracles, profile }),
-  )
+  const history = await repeatAsReference(evidence, sides.reference, { settings, oracles, profile })
   // The replay of concurrent clients has no final state if their order is unknown.
   const reference = evidence.reference.state.length > 0 ? history : { ...history, state: [] }
   const trial = { ...judgeWithOracles({ ...evidence, reference }, sides, oracles), execution }

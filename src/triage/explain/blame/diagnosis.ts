@@ -15,7 +15,6 @@ import {
   simulateCommitOnClose,
   simulateDoubleExecution,
   simulateNoEffect,
-  simulateOlderTransaction,
   simulateSharedSearchPath,
   simulateSnapshotAtBegin,
 } from './hypotheses.js'
@@ -57,9 +56,10 @@ export async function findSimulatedBug(
 ): Promise<Diagnosed | undefined> {
   const { evidence } = found.trial
   const faults = await detectServerBugs(evidence.plan, sides, settings)
+  const watch = holdOlderTransaction(evidence, settings)
   const all: readonly Hypothesis[] = [
     ...faults.map((one) => ({ ...one, plan: one.imitated(evidence.plan), isProven: true })),
-    ...simulateOlderTransaction(evidence, settings),
+    ...(watch ? [{ diagnosis: DIAGNOSES.olderTransaction, plan: evidence.plan, watch }] : []),
     ...(await simulateAlteredParameters(evidence.plan, { sides, settings }, isTried)),
     ...simulateDoubleExecution(evidence.plan, settings),
     ...simulateSharedSearchPath(found, settings),

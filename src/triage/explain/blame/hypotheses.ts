@@ -11,13 +11,11 @@ import { isDataMismatch } from '../../../core/severity.js'
 import { type Statement, statement } from '../../../core/statement.js'
 import type { Limits } from '../../../core/target.js'
 import type { Mismatch } from '../../../core/verdict.js'
-import type { TrialSettings } from '../../../execute/both-sides/trial-settings.js'
 import type { ExecutionObserver } from '../../../execute/execute.js'
 import { changesSearchPath } from '../../../sql/setting.js'
 import { isDml, isSelectOrDml } from '../../../sql/statement-classes.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import type { FoundMismatch } from '../../group/identity/signature.js'
-import { holdOlderTransaction } from './older-transaction.js'
 import { buildNoOpStep } from './server-bugs.js'
 
 /** A bug that the subject may have, with a plan that simulates it on the reference. */
@@ -39,14 +37,6 @@ export interface Hypothesis extends Diagnosed {
   readonly isProven?: boolean
   /** Performs extra actions on the reference while the plan runs. */
   readonly watch?: ExecutionObserver
-}
-
-export function simulateOlderTransaction(
-  evidence: Evidence,
-  settings: TrialSettings,
-): readonly Hypothesis[] {
-  const watch = holdOlderTransaction(evidence, settings)
-  return watch ? [{ diagnosis: DIAGNOSES.olderTransaction, plan: evidence.plan, watch }] : []
 }
 
 /**

@@ -63,15 +63,6 @@ function applyProtocolVariant(
   return { ...statement, delivery, wire }
 }
 
-/**
- * Variants that wrap the mismatching statement in a subquery, with and without casting its values
- * to text.
- */
-export interface SubqueryVariants {
-  readonly plain: PlanVariant
-  readonly asText: PlanVariant
-}
-
 const VALUES_AS_TEXT = 'CAST(COLUMNS(*) AS VARCHAR)'
 
 /** Select lists that return values or types as text, which reveals what the wire format loses. */
@@ -83,11 +74,14 @@ const AS_TEXT: Readonly<Partial<Record<MismatchKind, string>>> = {
   type: 'typeof(COLUMNS(*))',
 }
 
-/** Returns undefined unless the statement is a single SELECT whose values or types are wrong or missing. */
+/**
+ * Wraps the mismatching statement in a subquery, with and without casting its values to text. Returns
+ * undefined unless it is a single SELECT whose values or types are wrong or missing.
+ */
 export function buildSubqueryVariants(
   plan: Plan,
   { mismatch, stepIndex = -1 }: Pick<Mismatch, 'mismatch' | 'stepIndex'>,
-): SubqueryVariants | undefined {
+): Readonly<Record<'plain' | 'asText', PlanVariant>> | undefined {
   const step = plan.steps[stepIndex]
   const items = AS_TEXT[mismatch]
   if (items === undefined || step?.kind !== 'statement') return undefined

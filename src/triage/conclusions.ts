@@ -1,43 +1,43 @@
-import { findIgnoredKind } from '../../core/diagnosis.js'
-import type { Excuse, ExcuseReason } from '../../core/excuse.js'
-import { LOCATION } from '../../core/mismatch-location.js'
-import { type CaseId, listOwnSteps } from '../../core/plan.js'
-import { formatValueSymptom } from '../../core/value-format.js'
-import type { TrialSettings } from '../../execute/both-sides/trial-settings.js'
-import { getFindingGroup } from '../../report/display-group.js'
-import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../../report/findings.js'
-import { rankHarm } from '../../report/harm.js'
-import { statementKind } from '../../sql/statement-kind.js'
-import type { InvestigationResult } from '../confirm/investigation.js'
-import { confirmLaggingResponses, findFirstLagging } from '../confirm/lagging-responses.js'
-import type { Losses } from '../confirm/losses.js'
-import type { Cause } from '../explain/explanation.js'
-import { describeStepsForReport } from '../explain/steps-shown.js'
-import { mayFollowWrite } from '../explain/symptoms.js'
+import { findIgnoredKind } from '../core/diagnosis.js'
+import type { Excuse, ExcuseReason } from '../core/excuse.js'
+import { LOCATION } from '../core/mismatch-location.js'
+import { type CaseId, listOwnSteps } from '../core/plan.js'
+import { formatValueSymptom } from '../core/value-format.js'
+import type { TrialSettings } from '../execute/both-sides/trial-settings.js'
+import { getFindingGroup } from '../report/display-group.js'
+import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../report/findings.js'
+import { rankHarm } from '../report/harm.js'
+import { statementKind } from '../sql/statement-kind.js'
+import type { InvestigationResult } from './confirm/investigation.js'
+import { confirmLaggingResponses, findFirstLagging } from './confirm/lagging-responses.js'
+import type { Losses } from './confirm/losses.js'
+import { excuseDifference, isExcused, listObservations } from './excuse/excuses.js'
+import type { KnownOccurrence } from './excuse/known/known-events.js'
+import type { Cause } from './explain/explanation.js'
+import { describeStepsForReport } from './explain/steps-shown.js'
+import { mayFollowWrite } from './explain/symptoms.js'
 import type {
   FindingsOptions,
   FindingsRecord,
   LearningSides,
   SeenDifference,
-} from '../findings-options.js'
-import { type CaseDifference, findOwner } from '../group/case-difference.js'
-import { listCaseDifferences } from '../group/differences.js'
+} from './findings-options.js'
+import { type CaseDifference, findOwner } from './group/case-difference.js'
+import { listCaseDifferences } from './group/differences.js'
 import {
   buildFinding,
   buildFindingDifferenceKey,
   type Finding,
   type Observation,
-} from '../group/finding.js'
-import { computeResultsId } from '../group/identity/answers-id.js'
-import { buildDifferenceKey, type DifferenceKey } from '../group/identity/difference-key.js'
-import { getCulpritSql } from '../group/identity/signature.js'
-import { getWaitingGroup, Queue, type WaitingDifference } from '../group/queue.js'
-import { type FindingPlace, Reductions } from '../group/reductions.js'
-import { buildSymptomKey, Repeats } from '../group/repeats.js'
-import { buildUnreduced } from '../group/unreduced.js'
-import { getStepSql } from '../reduce/plans/transactions.js'
-import { excuseDifference, isExcused, listObservations } from './excuses.js'
-import type { KnownOccurrence } from './known/known-events.js'
+} from './group/finding.js'
+import { computeResultsId } from './group/identity/answers-id.js'
+import { buildDifferenceKey, type DifferenceKey } from './group/identity/difference-key.js'
+import { getCulpritSql } from './group/identity/signature.js'
+import { getWaitingGroup, Queue, type WaitingDifference } from './group/queue.js'
+import { type FindingPlace, Reductions } from './group/reductions.js'
+import { buildSymptomKey, Repeats } from './group/repeats.js'
+import { buildUnreduced } from './group/unreduced.js'
+import { getStepSql } from './reduce/plans/transactions.js'
 
 const LONG_CASE_STEPS = 100
 
