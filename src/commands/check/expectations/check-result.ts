@@ -96,3 +96,13 @@ export function escapeWord(text: string): string {
     Buffer.from(char).toString('hex').replaceAll(/../g, '%$&'),
   )
 }
+
+/** Shows the failure of a check that no oracle reports. */
+export function buildCheckMismatch(
+  mismatch: Mismatch['mismatch'],
+  summary: string,
+  [reference, subject]: readonly [string, string],
+  stepIndex?: number,
+): Mismatch {
+  return { kind: 'mismatch', mismatch, stepIndex, summary, reference, subject, ignored: [] }
+}

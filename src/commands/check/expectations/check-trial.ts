@@ -10,6 +10,7 @@ import type { Trial } from '../../../execute/both-sides/trial.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { buildDifferencePattern } from '../../../triage/group/identity/difference-pattern.js'
 import {
+  buildCheckMismatch,
   type CheckResult,
   type CheckResults,
   escapeWord,
@@ -82,15 +83,8 @@ const CLEANUP = { section: 'state', name: 'no-crash' } as const
 function toCleanupResult({ statements, outcome, isDown }: InternalLoss): CheckResult {
   const kind = statementKind(statements.at(-1)?.sql ?? '')
   const when = outcome.isSent === false ? 'before' : 'during'
-  const mismatch: Mismatch = {
-    kind: 'mismatch',
-    mismatch: 'crash',
-    stepIndex: undefined,
-    summary: `the server ${isDown ? 'went down' : 'closed a connection'} outside the case's steps, ${when} goldeneye's own ${kind}`,
-    reference: 'a response',
-    subject: 'none',
-    ignored: [],
-  }
+  const summary = `the server ${isDown ? 'went down' : 'closed a connection'} outside the case's steps, ${when} goldeneye's own ${kind}`
+  const mismatch = buildCheckMismatch('crash', summary, ['a response', 'none'])
   // A recorded outage excuses a closed connection, which is all that a quick restart shows. The reverse is not true.
   const symptoms = ['internal-loss', ...(isDown ? ['server-down'] : [])]
   const failure = { mismatch, all: [mismatch], observed: 'crash', symptoms }
@@ -99,15 +93,8 @@ function toCleanupResult({ statements, outcome, isDown }: InternalLoss): CheckRe
 
 /** A suite has no passing checks for the reads within a case, so a read that fails must be a check of its own. */
 function toUncheckedResult({ what, because }: Gap): CheckResult {
-  const mismatch: Mismatch = {
-    kind: 'mismatch',
-    mismatch: 'outcome',
-    stepIndex: undefined,
-    summary: `${what} could not be compared`,
-    reference: 'its rows',
-    subject: because,
-    ignored: [],
-  }
+  const summary = `${what} could not be compared`
+  const mismatch = buildCheckMismatch('outcome', summary, ['its rows', because])
   const failure = { mismatch, all: [mismatch], observed: what, symptoms: ['unchecked'] }
   return { ...UNCHECKED, oracle: STATE_ORACLE, failure }
 }

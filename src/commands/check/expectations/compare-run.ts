@@ -3,6 +3,7 @@ import type { Plan, Step } from '../../../core/plan.js'
 import { findFirstMismatch } from '../../../execute/both-sides/trial.js'
 import { escapeWord, formatCheckId, parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
+import type { ComparedRun } from './excuse-checks.js'
 import { excuseChecked } from './excuse-checks.js'
 import type { Expectations, Recording } from './expectation.js'
 import {
@@ -13,15 +14,11 @@ import {
 } from './run-checks.js'
 import { markFirstComparisons, markUnrecorded } from './unrecorded.js'
 
-export interface CaseVerdict {
-  readonly run: CheckedRun
-  readonly changes: readonly Change[]
+export interface CaseVerdict extends ComparedRun {
   /** Recorded checks that could not be evaluated because the reference failed. */
   readonly unverified: number
   /** Recorded checks that were skipped because the reference disagrees with itself. */
   readonly nondeterministic: number
-  /** The ids of the failing checks for which a further run of the reference agrees with the server. */
-  readonly shared?: ReadonlySet<string>
 }
 
 export interface WatchedRecording extends Recording {

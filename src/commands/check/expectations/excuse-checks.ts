@@ -14,7 +14,7 @@ import type { Expectation, Expectations, Recording } from './expectation.js'
 import { type CheckContext, type CheckedRun, toCheckedRun } from './run-checks.js'
 import { markUnrecorded } from './unrecorded.js'
 
-interface ComparedRun {
+export interface ComparedRun {
   readonly run: CheckedRun
   readonly changes: readonly Change[]
   /** The ids of the failing checks for which a further run of the reference agrees with the server. */

@@ -6,7 +6,13 @@ import type { Evidence } from '../../../core/history.js'
 import type { Profile } from '../../../core/profile.js'
 import { type Mismatch, NODE_ORACLE } from '../../../core/verdict.js'
 import { getDisplayGroup } from '../../../report/display-group.js'
-import { formatCheckId, isAnomaly, isFatal, parseStepIndex } from './check-result.js'
+import {
+  buildCheckMismatch,
+  formatCheckId,
+  isAnomaly,
+  isFatal,
+  parseStepIndex,
+} from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { describeWorseAnswer } from './held-answers.js'
@@ -98,14 +104,7 @@ function getObjectName({ facts }: Mismatch): string {
 }
 
 function buildMissingCheck(change: Change): Mismatch {
-  return {
-    kind: 'mismatch',
-    mismatch: 'outcome',
-    stepIndex: parseStepIndex(change),
-    summary:
-      describeWorseAnswer(change) ?? `the check "${formatCheckId(change)}" no longer executes`,
-    reference: 'a result',
-    subject: 'none',
-    ignored: [],
-  }
+  const summary =
+    describeWorseAnswer(change) ?? `the check "${formatCheckId(change)}" no longer executes`
+  return buildCheckMismatch('outcome', summary, ['a result', 'none'], parseStepIndex(change))
 }
