@@ -63,8 +63,8 @@ function replaySerialOrder(
   return retryReference(run, () => settings.signal?.aborted === true)
 }
 
-/** Moves the checks that were sent after all clients to the end of the serial plan. */
-function moveFinalChecks(
+/** Moves the checks that were sent at the end of `plan` to the end of another form of it. */
+export function moveFinalChecks(
   { steps }: Plan,
   plan: Plan,
   checks: readonly CheckRecord[],

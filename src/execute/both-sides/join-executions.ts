@@ -2,13 +2,11 @@ import type { StepRecord } from '../../core/history.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { statement } from '../../core/statement.js'
 import { formatPlaceholder, mapPlaceholders } from '../../sql/placeholders.js'
+import type { PlanProgress } from '../execute.js'
 import { NOT_RUN } from '../replies.js'
 
 /** What one execution has sent to the subject. */
-export interface Sent {
-  readonly plan: Plan
-  readonly records: readonly StepRecord[]
-}
+export type Sent = Pick<PlanProgress, 'plan' | 'records'>
 
 interface SentStep {
   readonly step: Step

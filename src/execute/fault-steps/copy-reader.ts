@@ -2,18 +2,14 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted } from '../../core/errors.js'
 import type { Plan } from '../../core/plan.js'
 import { listReplicas } from '../../core/replicas.js'
-import type { NodeState, StateOptions } from '../../core/state.js'
-import type { Limits } from '../../core/target.js'
-import type { OpenSessions } from '../open-sessions.js'
+import type { NodeState } from '../../core/state.js'
 import { dropRows, usesSecrets } from '../secret-rows.js'
+import type { SessionContext } from './lost-sessions.js'
 
 const RETRY_MS = 200
 
-export interface CopyContext {
+export interface CopyContext extends SessionContext {
   readonly plan: Plan
-  readonly sessions: OpenSessions
-  readonly limits: Limits
-  readonly stateOptions?: StateOptions
 }
 
 interface CopyRequest {

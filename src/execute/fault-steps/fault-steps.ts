@@ -3,13 +3,12 @@ import { chooseNodes, getEffect, listNeededActions } from '../../core/fault-step
 import type { FaultRecord } from '../../core/history.js'
 import { STORAGE_NODE } from '../../core/node-control.js'
 import type { Plan } from '../../core/plan.js'
-import type { StateOptions } from '../../core/state.js'
-import type { Limits, Relocation } from '../../core/target.js'
+import type { Relocation } from '../../core/target.js'
 import type { EarlierStates } from '../earlier-states.js'
-import type { OpenSessions } from '../open-sessions.js'
 import { ActiveFault } from './active-fault.js'
 import { countNodes, explainImpossibleFault, getClusterFacts } from './choose-nodes.js'
 import { corruptNode } from './corrupt-node.js'
+import type { SessionContext } from './lost-sessions.js'
 import { LostSessions } from './lost-sessions.js'
 import { prolongOutage } from './prolong-outage.js'
 import { RepeatedTransaction } from './repeated-transaction.js'
@@ -18,10 +17,7 @@ import { restoreBackup } from './restore-backup.js'
 /** A kill that falls between two commits is repeated, up to this many kills in all. */
 const COMMIT_KILLS_MAX = 5
 
-interface FaultContext {
-  readonly sessions: OpenSessions
-  readonly limits: Limits
-  readonly stateOptions?: StateOptions
+interface FaultContext extends SessionContext {
   readonly earlier?: EarlierStates
   /** Otherwise the target is a reference, and only repeats the step's `effect`. */
   readonly injectsFaults?: boolean

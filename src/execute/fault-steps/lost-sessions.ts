@@ -1,9 +1,16 @@
 import { isSuccess } from '../../core/outcome.js'
+import type { StateOptions } from '../../core/state.js'
 import { statement } from '../../core/statement.js'
 import type { Limits } from '../../core/target.js'
 import type { OpenSessions } from '../open-sessions.js'
 
 const PING = statement('SELECT 1')
+
+export interface SessionContext {
+  readonly sessions: OpenSessions
+  readonly limits: Limits
+  readonly stateOptions?: StateOptions
+}
 
 /** The sessions that one fault step takes away, until it reconnects them. */
 export class LostSessions {

@@ -1,20 +1,16 @@
 import { isSuccess } from '../../core/outcome.js'
 import { statement } from '../../core/statement.js'
-import type { Limits } from '../../core/target.js'
 import { fillLog } from '../cluster/fill-log.js'
 import { describeFailure } from '../cluster/probe-connection.js'
-import type { OpenSessions } from '../open-sessions.js'
 import type { ActiveFault } from './active-fault.js'
+import type { SessionContext } from './lost-sessions.js'
 
 const TABLE = '${schema}.goldeneye_filler'
 
 /** Executes `@fault fill-log`: adds the writes that the case's own fall short of. It leaves nothing behind, so the reference has nothing to repeat. */
 export async function prolongOutage(
   active: ActiveFault,
-  {
-    sessions: { target, scope },
-    limits,
-  }: { readonly sessions: OpenSessions; readonly limits: Limits },
+  { sessions: { target, scope }, limits }: SessionContext,
 ): Promise<void> {
   if (target.lake) return active.markUnverified('"fill-log" is not available for a DuckLake client')
   const session = await target.open('leader', scope)

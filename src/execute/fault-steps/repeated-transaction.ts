@@ -2,18 +2,13 @@ import { FAULT_SESSION } from '../../core/fault-step.js'
 import { isSuccess, type Outcome } from '../../core/outcome.js'
 import type { Plan } from '../../core/plan.js'
 import { type Statement, statement } from '../../core/statement.js'
-import type { Limits, Session } from '../../core/target.js'
+import type { Session } from '../../core/target.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import type { OpenSessions } from '../open-sessions.js'
+import type { SessionContext } from './lost-sessions.js'
 
 const COMMIT = statement('COMMIT')
 /** Enough that one of them has its transaction ready whenever a COMMIT returns. */
 const ADDED_CONNECTIONS = 7
-
-interface Context {
-  readonly sessions: OpenSessions
-  readonly limits: Limits
-}
 
 interface Connection {
   /** Undefined for the step's own session, which may reconnect. */
@@ -35,14 +30,14 @@ export class RepeatedTransaction {
   private constructor(
     private readonly name: string,
     private readonly statements: readonly Statement[],
-    private readonly context: Context,
+    private readonly context: SessionContext,
   ) {}
 
   /** Undefined if the step's session has no transaction that could commit. */
   static find(
     { steps }: Plan,
     stepIndex: number,
-    context: Context,
+    context: SessionContext,
   ): RepeatedTransaction | undefined {
     const name = steps[stepIndex]?.session ?? ''
     const own = steps

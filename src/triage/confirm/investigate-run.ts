@@ -1,6 +1,7 @@
 import type { Concurrent } from '../../core/history.js'
 import type { CaseId, Plan } from '../../core/plan.js'
 import { mismatchesIn } from '../../core/verdict.js'
+import { moveFinalChecks } from '../../execute/both-sides/concurrent-evidence.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
 import { tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
@@ -135,11 +136,8 @@ async function repeatConcurrentRun(
  */
 function appendOracleQuery({ oracle, trial, mismatch }: FoundMismatch, { plan }: Concurrent): Plan {
   const { evidence } = trial
-  const serialEnd = evidence.plan.steps.length
-  const checks = evidence.subject.checks?.map(({ check, outcome }) => {
-    const isEnd = check.after === serialEnd
-    return { check: isEnd ? { ...check, after: plan.steps.length } : check, outcome }
-  })
+  const sent = evidence.subject.checks
+  const checks = sent && moveFinalChecks(plan, evidence.plan, sent)
   const asRun = { ...evidence, plan, subject: { ...evidence.subject, checks } }
   // The candidate plans are not tried here, so use the last one, which has the most general query.
   return oracle.askInPlan?.(asRun, mismatch).at(-1) ?? plan

@@ -8,7 +8,7 @@ import type { Finding } from '../group/finding.js'
 import type { MismatchSignature } from '../group/identity/signature.js'
 import type { CandidateCounts, MismatchTrial } from '../reduce/candidates.js'
 import type { Reduction } from '../reduce/plans/reduce.js'
-import type { CandidateResult } from '../reduce/plans/search.js'
+import type { ReduceOptions } from '../reduce/plans/search.js'
 import type { FindingBudget } from './budget.js'
 import type { ReproductionCounts } from './confirm.js'
 
@@ -43,10 +43,7 @@ export interface ShrinkOptions {
   readonly onProgress?: (progress: ShrinkProgress) => void
 }
 
-export interface ReductionJournal {
-  readonly known: ReadonlyMap<string, CandidateResult>
-  readonly remember: (key: string, answer: CandidateResult) => void
-}
+export type ReductionJournal = Required<Pick<ReduceOptions, 'known' | 'remember'>>
 
 /** The progress of a reduction. `recalled` counts the results taken from the journal. */
 export interface ShrinkProgress {

@@ -1,8 +1,7 @@
 import { findMismatchOwners } from '../../compare/combination-owners.js'
 import type { Case } from '../../core/case.js'
-import type { Oracle } from '../../core/verdict.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
-import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { isUnanswered } from '../../execute/both-sides/unanswered.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import {
@@ -15,7 +14,7 @@ import {
   type ReproductionCounts,
 } from '../confirm/confirm.js'
 import type { ConfirmedReduction, ShrinkOptions } from '../confirm/investigation.js'
-import type { MismatchSignature } from '../group/identity/signature.js'
+import type { CandidateSettings } from './candidates.js'
 import { createCandidateRunner } from './candidates.js'
 import { buildOracleQueryFilter } from './embed-oracle-query.js'
 import { createDialectFilter } from './plans/dialects.js'
@@ -24,12 +23,8 @@ import type { ReduceOptions } from './plans/search.js'
 
 const REDUCE_EXECUTIONS_MAX = 2_000
 
-export interface ShrinkTask {
-  readonly original: Case
-  readonly signature: MismatchSignature
+export interface ShrinkTask extends Omit<CandidateSettings, 'attempts' | 'isKept'> {
   readonly runs: ReproductionCounts
-  readonly oracles: readonly Oracle[]
-  readonly settings: TrialSettings
   readonly grammar: Grammar | undefined
   readonly shouldStop: () => boolean
 }
