@@ -56,3 +56,8 @@ export function findSystemColumn({ errorClass, message }: Failure): string | und
   const name = errorClass === 'binder' ? MISSING_SYSTEM_COLUMN.exec(message)?.[1] : undefined
   return name && `the system column ${name.toLowerCase()}`
 }
+
+/** PostgreSQL looks for the index of ON CONFLICT when it plans a statement, which PREPARE does not do. */
+export function isCheckedAtExecute(sql: string, { message }: Failure): boolean {
+  return statementKind(sql) === 'PREPARE' && message.includes('as conflict target')
+}

@@ -44,6 +44,12 @@ COMMIT; SELECT sum(bal) AS total FROM acct; SELECT * FROM acct;`,
     await project.run(`run --cases 1 ${project.addFixedWorkload(text)}`, 0)
   })
 
+  test('may check the conflict target of a PREPARE at its EXECUTE', async () => {
+    const upsert = 'INSERT INTO acct VALUES (6, 100) ON CONFLICT (bal) DO NOTHING'
+    const text = `${ACCOUNTS}PREPARE p AS ${upsert}; EXECUTE p; SELECT * FROM acct;`
+    expect(await useProject().replay(text, 3)).toContain('only at EXECUTE')
+  })
+
   test('is not accused if its choice cannot be verified', async () => {
     const text = `${ACCOUNTS}ALTER TABLE acct ADD n SERIAL; SELECT * FROM acct;`
     expect(await useProject().replay(text, 3)).toContain('may choose its rows')

@@ -3,6 +3,7 @@ import { describeOutcome } from '../../compare/describe.js'
 import {
   findPostgresFeature,
   findSystemColumn,
+  isCheckedAtExecute,
   readsPostgresCatalog,
 } from '../../compare/dialect.js'
 import { isTranslationError } from '../../compare/translation-errors.js'
@@ -48,6 +49,8 @@ export function findStepSkipReason(
     return notSent(`only its translation fails: ${describeOutcome(left)} ${LIMITATION}`)
   const feature = findPostgresFeature(sql, left)
   if (isSuccess(right)) {
+    if (profile.sql === 'postgres' && isCheckedAtExecute(sql, left))
+      return notSent('PostgreSQL checks its conflict target only at EXECUTE')
     const more =
       feature ?? findSystemColumn(left) ?? (readsPostgresCatalog(sql, left) ? CATALOG : undefined)
     return more ? notSent(`the subject supports it and DuckDB does not: ${more}`) : undefined

@@ -104,3 +104,9 @@ test('only DuckDB gets a DECIMAL that a later write may copy and turn into text'
   expect(WALKS.filter(converts).at(0)).toBeDefined()
   expect(new Sample((seed) => drawWalk(seed, POSTGRES)).take(40).filter(converts)).toEqual([])
 })
+
+test('only a DuckDB server gets an upsert as PREPARE', () => {
+  const hasOne = (plan: Plan) => listSql(plan).some((sql) => /^PREPARE .*ON CONFLICT/.test(sql))
+  expect(WALKS.take(150).some(hasOne)).toBe(true)
+  expect(new Sample((seed) => drawWalk(seed, POSTGRES)).take(150).some(hasOne)).toBe(false)
+})

@@ -128,7 +128,14 @@ export class Walker {
     const context = this.drawContext()
     const count = context.commitsEach ? 1 : 1 + dice.below(3)
     const writes = Array.from({ length: count }, () => this.drawWrite(name))
-    return sendInContext(context, writes) ?? writes.map(inline)
+    const sent = sendInContext(context, writes)
+    // The table may have lost its key, which PostgreSQL notices only at EXECUTE.
+    const isPredictable =
+      this.subject.supports('duckdb-types') ||
+      !sent?.some(
+        (one) => typeof one === 'object' && 'sql' in one && /^PREPARE .*ON CONFLICT/.test(one.sql),
+      )
+    return sent && isPredictable ? sent : writes.map(inline)
   }
 
   read(name: string): readonly Line[] {
