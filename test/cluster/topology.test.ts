@@ -261,6 +261,6 @@ test.each(['in the URL', 'behind it'])(
       hasRun ||= sql.includes('+ 10')
       if (hasRun && sql.startsWith('DROP SCHEMA')) crash?.stopListening()
     }
-    expect(await replay(via(0), 3)).toContain(`its node ${nodes[2]} went down after the last case`)
+    expect(await replay(via(0), 1)).toContain(`its node ${nodes[2]} went down after the last case`)
   },
 )

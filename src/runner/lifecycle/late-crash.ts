@@ -17,7 +17,6 @@ import type { OpenedSides } from '../open-targets/sides.js'
 import type { RunRecord } from './run-record.js'
 
 const PING_TIMEOUT_MS = 2_000
-const ALL_DOWN = 'it went down after the last case'
 
 /** Waits a moment, because a server may crash after its last response. Returns undefined if every node listens then. */
 export async function describeLateCrash({
@@ -38,12 +37,12 @@ export async function describeLateCrash({
   const downAt = pings.indexOf('absent')
   if (downAt < 0) return undefined
   const isWhole = pings.every((presence) => presence === 'absent')
-  return isWhole ? ALL_DOWN : `its node ${nodes[downAt]} went down after the last case`
+  return `${isWhole ? 'it' : `its node ${nodes[downAt]}`} went down after the last case`
 }
 
 /**
  * Ends a run as lost if a node went down after the last case, unless the run has a finding or that case has a known
- * crash. If no node is left, that is a finding, provided that the server has executed a statement of a case.
+ * crash. That is a finding, provided that the server has executed a statement of a case.
  */
 export async function checkForLateCrash(
   end: RunEnd,
@@ -62,7 +61,7 @@ export async function checkForLateCrash(
     detail: reason,
     isSent: false,
   } as const
-  const isCrash = reason === ALL_DOWN && countExecuted(summary).executedOnBoth > 0
+  const isCrash = countExecuted(summary).executedOnBoth > 0
   const losses = isCrash ? [buildInternalLoss([statement(LIVENESS_CHECK)], closed)] : []
   const settings = buildTrialSettings(PING_TIMEOUT_MS)
   for (const event of await buildEarlyFindings(losses, lost, { sides, settings }))
