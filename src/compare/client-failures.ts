@@ -70,7 +70,10 @@ export function describeUnexpectedFailure(
   const difference =
     compared.kind === 'different' ? compared.difference : buildWrongOutcome(done, outcome)
   const summary = outcome.kind === 'error' ? 'a valid statement fails' : difference.summary
-  return { kind: 'mismatch', ...difference, summary, reference: 'a result', stepIndex, ignored: [] }
+  // Nothing says whether the request has a result set.
+  const facts = { ...difference.facts, outcomes: { actual: difference.facts?.outcomes?.actual } }
+  const sides = { summary, facts, reference: 'success' }
+  return { kind: 'mismatch', ...difference, ...sides, stepIndex, ignored: [] }
 }
 
 const ANY_ROWS = { rows: 'none', because: 'there is no result' } as const

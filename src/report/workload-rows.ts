@@ -1,4 +1,4 @@
-import { isSmokeCheck, sumBy } from './case-tables.js'
+import { isSmokeCheck, PROBE_WORKLOAD, sumBy } from './case-tables.js'
 import { listFailingWithDuplicates } from './findings.js'
 import { formatCount, pluralize } from './numbers.js'
 import { isWorkloadRun } from './remarks.js'
@@ -8,6 +8,7 @@ import { escapeInvisible } from './visible.js'
 /** The workloads that keep a row of their own if there are many. */
 const MAIN_WORKLOADS = ['ducklake-metadata', 'attach-storm', 'typed-mutations']
 const SMOKE_CHECKS = 'smoke checks'
+const OWN_REQUESTS = "goldeneye's own requests"
 const ROWS_MAX = 5
 const NAME_LENGTH_MAX = 30
 
@@ -34,7 +35,7 @@ export function listWorkloadRows(summary: RunSummary, listsAll = false): readonl
   const noun = `${main.length > 0 ? 'other ' : ''}${isWorkloadRun(summary) ? 'workload' : 'input'}`
   const isShared = !listsAll && others.length > 1 && names.length > ROWS_MAX
   const labelOf = (name: string): string => {
-    if (isSmokeCheck(name)) return SMOKE_CHECKS
+    if (isSmokeCheck(name)) return name === PROBE_WORKLOAD ? OWN_REQUESTS : SMOKE_CHECKS
     return isShared && others.includes(name) ? pluralize(others.length, noun) : name
   }
   return [...Map.groupBy(names, labelOf)].map(([label, members]) =>
@@ -49,6 +50,8 @@ function buildRow(summary: RunSummary, label: string, names: readonly string[]):
   const statements = sumBy(workloads, (one) => one.statements)
   const concurrent = sumBy(workloads, (one) => one.clientStatements)
   const name = escapeInvisible(label)
+  if (label === OWN_REQUESTS)
+    return { name, cases: '', statements: '', ...judgeRow(summary, isInRow) }
   return {
     name: name.length > NAME_LENGTH_MAX ? `…${name.slice(1 - NAME_LENGTH_MAX)}` : name,
     cases: pluralize(cases, label === SMOKE_CHECKS ? 'check' : 'case'),

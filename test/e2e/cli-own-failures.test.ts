@@ -68,3 +68,14 @@ test('errors of concurrent clients fail a check', SLOW, async () => {
   isBroken = true
   expect(await project.run('check --reduce-budget 0', 1)).toContain('Corrupt database file')
 })
+
+test('a failed state read is shown as an own request', SLOW, async () => {
+  let isDue = false
+  const { url } = await useAnsweringRelay((sql) => {
+    isDue ||= sql.includes('4711')
+    return isDue && sql.includes('duckdb_columns') ? CORRUPT : undefined
+  })
+  const output = await createProject(url).replay('SELECT 4711 AS n;', 1)
+  expect(output).toMatch(/✗ goldeneye's own requests +1 finding/)
+  expect(output).toMatch(/expected +success\n/)
+})
