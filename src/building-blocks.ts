@@ -233,6 +233,7 @@ export {
 export { type StatementOf, type Transaction, transactionsIn } from './compare/transactions.js'
 export {
   explainUnreadState,
+  findInternalReadError,
   findUnreadNode,
   hasInjectedFault,
   listReadings,
@@ -330,6 +331,7 @@ export {
   writesInCte,
 } from './sql/statement-kind.js'
 export { readTarget } from './sql/statement-target.js'
+export { findUnexpectedFailure } from './sql/unexpected-failure.js'
 export { copiedRows } from './targets/duckdb/copy-in/read-rows.js'
 export { duckdbGrammar } from './targets/duckdb/grammar.js'
 export { withMirrorDatabase } from './targets/ducklake/mirror-database.js'

@@ -3,6 +3,7 @@ import {
   buildInternalError,
   defineOracle,
   type Evidence,
+  findInternalReadError,
   saysInternalError,
   type Verdict,
 } from '../../src/building-blocks.js'
@@ -21,10 +22,11 @@ export const internalErrors = defineOracle({
  * Reports only the first internal error, which may have invalidated the database and made all later
  * statements fail.
  */
-function judgeInternalErrors({ subject }: Evidence): Verdict {
-  for (const { stepIndex, outcomes } of subject.records) {
+function judgeInternalErrors(evidence: Evidence): Verdict {
+  for (const { stepIndex, outcomes } of evidence.subject.records) {
     const failure = outcomes.find(saysInternalError)
     if (failure) return buildInternalError(failure, stepIndex)
   }
-  return agree()
+  const failure = findInternalReadError(evidence)
+  return failure ? buildInternalError(failure, undefined) : agree()
 }

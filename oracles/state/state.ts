@@ -11,14 +11,12 @@ import {
   Excuse,
   explainUnreadState,
   findCatalogRejection,
+  findInternalReadError,
   type Gap,
   type History,
   hasAttempts,
   hasOneSidedEffect,
-  isInternalError,
-  listReadings,
   listVaryingState,
-  type Outcome,
   type Profile,
   STATE_ORACLE,
   type StepRecord,
@@ -34,15 +32,19 @@ export const state = defineOracle({
   requires: ['duckdb-catalog', 'schemas'],
   readsState: true,
   // Without the commit order of all concurrent clients, the correct state is unknown.
-  appliesTo: ({ concurrent }) =>
-    !concurrent ||
-    (hasAttempts(concurrent.clients) && writesIn(concurrent.clients.flat()).length === 0),
+  appliesTo: (evidence) => {
+    const { clients } = evidence.concurrent ?? {}
+    if (!clients) return true
+    const isDamaged = clients.flat().some((one) => one.kind === 'fault' && one.damage)
+    if (findInternalReadError(evidence) && !isDamaged) return true
+    return hasAttempts(clients) && writesIn(clients.flat()).length === 0
+  },
   judge: judgeStates,
   listAssertions: assertState,
 })
 
 function judgeStates(evidence: Evidence, profile: Profile): Verdict {
-  const failure = findInternalError(evidence)
+  const failure = findInternalReadError(evidence)
   if (failure) return buildInternalError(failure, undefined)
   const oneSided = listOneSidedSteps(evidence)
   const [first] = oneSided
@@ -64,15 +66,6 @@ function judgeStates(evidence: Evidence, profile: Profile): Verdict {
 const VOLATILE = 'the column is volatile, so its exact values are compared only between nodes'
 
 type Reason = Pick<Gap, 'reason' | 'because'>
-
-/** An internal error in one of the case's own statements has been reported already. */
-function findInternalError({ reference, subject }: Evidence): Outcome | undefined {
-  if (reference.state[0]?.kind !== 'state' || listReadings(reference).length > 1) return undefined
-  if (subject.records.some(({ outcomes }) => outcomes.some(isInternalError))) return undefined
-  return listReadings(subject)
-    .map(([first]) => (first?.kind === 'unavailable' ? first.outcome : undefined))
-    .find(isInternalError)
-}
 
 /** Lists the steps that ran on only one side. */
 function listOneSidedSteps(

@@ -1,6 +1,6 @@
 import type { Gap } from '../core/gap.js'
 import { type Evidence, type History, isUnfinished } from '../core/history.js'
-import { isDiskFull } from '../core/outcome.js'
+import { isDiskFull, isInternalError, type Outcome } from '../core/outcome.js'
 import type { NodeState, StateUnavailable } from '../core/state.js'
 import { listPossibleErrorClasses } from '../sql/sqlstate-classes.js'
 
@@ -14,6 +14,15 @@ export function listReadings({
 
 export function findUnreadNode(states: readonly NodeState[]): StateUnavailable | undefined {
   return states.filter((one) => one.kind === 'unavailable').find(({ replica }) => !replica)
+}
+
+/** Finds an internal error that keeps only the subject from reading its state. One in a step has been reported already. */
+export function findInternalReadError({ reference, subject }: Evidence): Outcome | undefined {
+  if (listReadings(reference).some(([first]) => first?.kind === 'unavailable')) return undefined
+  if (subject.records.some(({ outcomes }) => outcomes.some(isInternalError))) return undefined
+  return listReadings(subject)
+    .map(([first]) => (first?.kind === 'unavailable' ? first.outcome : undefined))
+    .find(isInternalError)
 }
 
 export function hasInjectedFault({ faults, subject }: Evidence): boolean {

@@ -1,4 +1,4 @@
-import type { Outcome } from './outcome.js'
+import { isInternalError, type Outcome } from './outcome.js'
 
 /** The prefix of the keys that stand for the contents of a table. */
 export const ROWS_KEY = 'rows:'
@@ -66,6 +66,8 @@ interface OfNode {
 /** The canonical state of everything that a plan created, read on one node after all statements have ended. */
 export interface StateReport extends OfNode, StateContents {
   readonly kind: 'state'
+  /** Set by standalone DuckDB if an internal error kept it from reading the rows behind a digest. */
+  readonly isPartial?: true
 }
 
 /** A node whose canonical state could not be read; the reason is one sentence. */
@@ -76,6 +78,10 @@ export interface StateUnavailable extends OfNode {
 }
 
 export type NodeState = StateReport | StateUnavailable
+
+export function hasInternalError(state: NodeState): boolean {
+  return state.kind === 'state' ? state.isPartial === true : isInternalError(state.outcome)
+}
 
 export interface StateOptions {
   /** Reads only the rows of the tables with these unqualified, lowercase names. */

@@ -1,3 +1,4 @@
+import { isInternalError } from '../core/outcome.js'
 import type { NodeState, StateContents, StateOptions } from '../core/state.js'
 import { buildCatalogQuery, type CatalogEntry, parseCatalogRows } from './catalog-query.js'
 import { isSinceDuckDB2 } from './duckdb/version.js'
@@ -48,9 +49,15 @@ export async function readState(
   scope: StateScope,
   run: RunQuery,
 ): Promise<NodeState> {
-  const { state, withRows } = await readDigests(node, scope, run)
+  let hasFailed = false
+  const { state, withRows } = await readDigests(node, scope, async (sql) => {
+    const outcome = await run(sql)
+    hasFailed ||= isInternalError(outcome)
+    return outcome
+  })
   const wrong = listUnexpectedObjects(state, scope.expected ?? 'unknown')
-  return withRows({ keys: wrong && new Set(wrong), rowsMax: SMALL_TABLE_ROWS_MAX })
+  const read = await withRows({ keys: wrong && new Set(wrong), rowsMax: SMALL_TABLE_ROWS_MAX })
+  return hasFailed && read.kind === 'state' ? { ...read, isPartial: true } : read
 }
 
 /**

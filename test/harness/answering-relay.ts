@@ -17,6 +17,13 @@ export type Reaction =
   | 'close after executing'
   | undefined
 
+/** The failures that each class of request gets in turn, and with which no command may pass. */
+export const FAILURES: readonly (readonly [string, Reaction])[] = [
+  ['an internal error', { sqlstate: 'XX000', message: 'INTERNAL Error: index out of bounds' }],
+  ['an I/O error', { sqlstate: '58030', message: 'IO Error: could not read block' }],
+  ['a closed connection', 'close'],
+]
+
 /** Passed to `React` for a startup message. */
 export const LOGIN = '<login>'
 
@@ -27,20 +34,21 @@ export type React = (
 ) => Reaction | Promise<Reaction>
 
 /** Starts a healthy server behind a relay that answers some statements itself. Both stop when the test ends. */
-export async function useAnsweringRelay(react: React, { answersLogins = false } = {}) {
-  const server = await startSabotagingServer({ intercept: ({ execute }) => execute() })
-  const address = new URL(server.url)
-  const port = Number(address.port)
-  const relay = createServer({ noDelay: true }, (client) =>
-    serve(client, port, react, answersLogins),
+export async function useAnsweringRelay(react: React, { answersLogins = false, nodes = 1 } = {}) {
+  const server = await startSabotagingServer({ nodes, intercept: ({ execute }) => execute() })
+  const direct = server.url.match(/127\.0\.0\.1:\d+/g) ?? []
+  const relays = direct.map((host) =>
+    createServer({ noDelay: true }, (client) =>
+      serve(client, Number(host.split(':')[1]), react, answersLogins),
+    ),
   )
-  await once(relay.listen(0, '127.0.0.1'), 'listening')
+  await Promise.all(relays.map((relay) => once(relay.listen(0, '127.0.0.1'), 'listening')))
   onTestFinished(async () => {
-    relay.close()
+    for (const relay of relays) relay.close()
     await server.close()
   })
-  address.port = `${(relay.address() as AddressInfo).port}`
-  return { url: address.href, directHost: `127.0.0.1:${port}` }
+  const hosts = relays.map((relay) => `127.0.0.1:${(relay.address() as AddressInfo).port}`)
+  return { url: server.url.replace(direct.join(), hosts.join()), directHost: direct.join() }
 }
 
 function serve(client: Socket, port: number, react: React, answersLogins: boolean): void {

@@ -1,7 +1,13 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Expected, UnexpectedFailure } from '../../core/expected-failure.js'
-import { type Failure, isSuccess, isTimeout, type Outcome } from '../../core/outcome.js'
+import {
+  type Failure,
+  isInternalError,
+  isSuccess,
+  isTimeout,
+  type Outcome,
+} from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
@@ -73,6 +79,7 @@ export class PgNode {
   /** The pending connection attempt. Concurrent callers share it, so that no connection leaks. */
   private opening: Promise<PgLink> | undefined
   private isNarrow_ = false
+  private readonly failedReads = new Map<string, Failure>()
   private isGone = false
   /** The failures before the first session is set up. If none ever is, the login has failed, which is no finding. */
   private held: UnexpectedFailure[] | undefined = []
@@ -467,7 +474,20 @@ export class PgNode {
     const { isHook, expects = this.probe ? MAY_BE_REJECTED : OF_UPKEEP } = options
     const judged = { ...this.limits, expects: ['anything'] } as const
     const outcome = await link.query(sql, isHook ? judged : { ...this.limits, expects })
-    return (await detectInvalidation(outcome, (next) => link.query(next, judged))) ?? outcome
+    const crash = await detectInvalidation(outcome, (next) => link.query(next, judged))
+    const isHeld = !crash && expects.includes('internal') && !this.mayFail
+    if (isHeld && outcome.kind === 'error' && isInternalError(outcome))
+      this.failedReads.set(sql, outcome)
+    return crash ?? outcome
+  }
+
+  /** Reports the internal errors that the reads of a scope have met, unless they are judged elsewhere. */
+  settleReads(schema: string, isJudged: boolean): void {
+    for (const [sql, outcome] of this.failedReads) {
+      if (!new RegExp(`${schema}(?![a-z0-9])`).test(sql)) continue
+      this.failedReads.delete(sql)
+      if (!isJudged) this.settings.onUnexpected?.({ statements: [statement(sql)], outcome })
+    }
   }
 
   /**
@@ -543,6 +563,7 @@ export class PgNode {
    * and a login at that moment races with the shutdown.
    */
   async close(): Promise<void> {
+    this.settleReads('', false)
     const hasRoom = this.link !== undefined && this.link.death === undefined && !this.isNarrow_
     if (hasRoom) await this.rollBackAbandoned()
     const isRestored = hasRoom && (await restoreSettings(this, true))

@@ -7,6 +7,7 @@ import type { Profile } from '../../core/profile.js'
 import { hasDatabasePerConnection } from '../../core/server-facts.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import type { NodeState, StateOptions } from '../../core/state.js'
+import { hasInternalError } from '../../core/state.js'
 import type {
   Kept,
   NodeAddress,
@@ -76,6 +77,8 @@ interface OpenScope {
   opened: number
   /** Whether a session sent a name that starts with the scope's, such as `${db:x}`. */
   hasOtherNames: boolean
+  /** An internal error in a read has reached the oracles, or the reference has one too. */
+  areReadsJudged?: true
 }
 
 type PgSessionStart = Pick<PgSessionHost, 'link' | 'isNotLetIn' | 'isBare'> & {
@@ -356,6 +359,15 @@ export class PgTarget implements Target {
   }
 
   async state(scope: Scope, options: StateOptions = {}): Promise<readonly NodeState[]> {
+    const states = await this.readStates(scope, options)
+    const { expected = 'unknown' } = options
+    const open = this.scopes.get(scope.schema)
+    if (open && [...states, ...(expected === 'unknown' ? [] : expected)].some(hasInternalError))
+      open.areReadsJudged = true
+    return states
+  }
+
+  private async readStates(scope: Scope, options: StateOptions): Promise<readonly NodeState[]> {
     const { schema } = scope
     // The case's own sessions hold all the connections that such a server allows.
     if (options.tables && this.nodes.all.some(({ isNarrow }) => isNarrow)) return []
@@ -377,6 +389,7 @@ export class PgTarget implements Target {
   async clean(scope: Scope): Promise<void> {
     this.assertOwnScope(scope)
     const open = this.scopes.get(scope.schema)
+    for (const node of this.nodes.all) node.settleReads(scope.schema, open?.areReadsJudged === true)
     try {
       await Promise.all([...(open?.sessions ?? [])].map((session) => session.close()))
       await open?.hooks?.releaseAll()

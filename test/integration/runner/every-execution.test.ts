@@ -200,11 +200,11 @@ describe('check', () => {
 
 describe('on a cluster', () => {
   test.each([
-    ['INTERNAL Error: no such block', 'XX000', '', 0],
-    ['IO Error: wrong checksum', '58030', 'DELETE FROM acct;\nDROP TABLE acct;', 1],
+    ['INTERNAL Error: no such block', 'XX000', ''],
+    ['IO Error: wrong checksum', '58030', 'DELETE FROM acct;\nDROP TABLE acct;'],
   ])(
     'a node that answers every read of a table with "%s" is a finding',
-    async (message, sqlstate, rest, codeIfOnce) => {
+    async (message, sqlstate, rest) => {
       const server = await useMisbehavingServer({
         nodes: 2,
         text: `${BANK}SELECT 1 FROM range(1);\n${rest}`,
@@ -214,7 +214,7 @@ describe('on a cluster', () => {
         act: fail(message, sqlstate),
         on: ({ node }) => node === 1,
       }
-      await server.replay(codeIfOnce, { ...broken, nth: 1 })
+      expect(await server.replay(1, { ...broken, nth: 1 })).toContain(message)
       expect(await server.replay(1, broken)).toContain(message)
       await server.stream(1, broken)
     },

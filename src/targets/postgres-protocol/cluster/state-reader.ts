@@ -21,7 +21,7 @@ const RECOVERY_MS_MIN = 15_000
 const SHORT_WAIT_MS = 30
 const SHORT_WAIT_LAGS = 2
 
-/** The state oracle judges these, because the reference may fail in the same way. */
+/** The reference may have the same internal error, so `PgNode.settleReads` reports one only when the case is over. */
 export const OF_STATE_READ = ['rejection', 'unavailable', 'internal'] as const
 
 type StateRequest = StateScope & StateOptions
