@@ -4,6 +4,8 @@ import {
   clip,
   defineOracle,
   describeMissingCapabilities,
+  describeUnexpectedFailure,
+  findUnexpectedFailure,
   type Gap,
   isSuccess,
   type Mismatch,
@@ -40,7 +42,7 @@ export const tenantIsolation = defineOracle({
   judgesTenants: true,
   mayMissCanary: true,
   appliesTo: ({ plan }) => usesSecondLogin(plan),
-  judge: (evidence) => {
+  judge: (evidence, profile) => {
     const { tenants } = evidence.subject.target
     if (!tenants) return buildInconclusive(describeMissingCapabilities(['second-login']))
     const steps = listTenantSteps(evidence)
@@ -61,7 +63,13 @@ export const tenantIsolation = defineOracle({
     }
     const ignored = [...untested.values()]
     leaks.sort((one, other) => (one.stepIndex ?? 0) - (other.stepIndex ?? 0))
-    if (leaks.length > 0) return verdictOf(leaks, ignored)
+    // A server may forbid any of these statements, and no reference says which ones must succeed.
+    const failures = evidence.subject.records.flatMap(({ stepIndex, outcomes }) => {
+      const failure = findUnexpectedFailure(outcomes, ['rejection', 'unavailable'])
+      return failure?.kind === 'error' ? describeUnexpectedFailure(failure, profile, stepIndex) : []
+    })
+    const found = [...leaks, ...failures.slice(0, 1)]
+    if (found.length > 0) return verdictOf(found, ignored)
     if (features.length === 0) return buildInconclusive('the case writes no marker')
     // Without rows, the other features say too little about isolation.
     const missing = untested.size === features.length ? ignored[0] : untested.get('rows')

@@ -151,6 +151,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/integration/runner/waiting.test.ts',
   'test/integration/targets/pg-target.test.ts',
   'test/integration/targets/failure-matrix.test.ts',
+  'test/integration/targets/failure-matrix-workloads.test.ts',
   'test/integration/targets/probe-failures.test.ts',
   'test/integration/triage/connection-faults.test.ts',
   'test/integration/triage/hidden-faults.test.ts',

@@ -1,34 +1,13 @@
-import { describe, expect, onTestFinished, test } from 'vitest'
-import { clientErrors } from '../../../oracles/client-errors/client-errors.js'
-import { resolveSides } from '../../../src/config/settings.js'
+import { describe, expect, test } from 'vitest'
 import { nextScope } from '../../../src/config/surroundings.js'
 import type { UnexpectedFailure } from '../../../src/core/expected-failure.js'
-import { findFaultClient } from '../../../src/core/fault-step.js'
-import type { Outcome } from '../../../src/core/outcome.js'
-import type { Plan } from '../../../src/core/plan.js'
-import type { Capability } from '../../../src/core/profile.js'
 import { readEndpointSettings } from '../../../src/execute/both-sides/endpoint-settings.js'
-import { Ledger } from '../../../src/execute/both-sides/ledger.js'
-import { tryPlan } from '../../../src/execute/both-sides/trial.js'
-import { planOfCase } from '../../../src/generate/sample.js'
-import { buildTrialSettings } from '../../../src/runner/build-trial-settings.js'
-import { openSides } from '../../../src/runner/open-targets/sides.js'
-import { ORACLES, WORKLOADS } from '../../../src/runner/registry.js'
-import { filterSupportedOracles } from '../../../src/runner/supported.js'
 import { skeleton } from '../../../src/sql/skeleton.js'
 import { statementKind } from '../../../src/sql/statement-kind.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
-import { classifyPgError } from '../../../src/targets/postgres-protocol/sqlstate.js'
 import { createProject } from '../../cluster/project.js'
-import { LOGIN, type Reaction, useAnsweringRelay } from '../../harness/answering-relay.js'
-
-// Each class of request gets each of these in turn, and no command may pass.
-const FAILURES: readonly (readonly [string, Reaction])[] = [
-  ['an internal error', { sqlstate: 'XX000', message: 'INTERNAL Error: index out of bounds' }],
-  ['an I/O error', { sqlstate: '58030', message: 'IO Error: could not read block' }],
-  ['a closed connection', 'close'],
-]
+import { FAILURES, LOGIN, type Reaction, useAnsweringRelay } from '../../harness/answering-relay.js'
 
 const TIMEOUT = { timeout: 1_800_000 }
 
@@ -95,34 +74,6 @@ describe.each(FAILURES)('%s', (name, failure) => {
     expect(missed).toEqual([])
   })
 
-  test('in a step of the first case of any workload is a mismatch', TIMEOUT, async () => {
-    const { url, failAt } = await useFailingServer(failure, statementKind)
-    const { plans, run, own } = await useFirstCases(url)
-    // One rule judges the steps of all workloads, so each kind of statement is tried in its shortest prefix.
-    const shortest = new Map<string, Plan>()
-    for (const plan of plans.filter(({ clients }) => !clients))
-      for (const [at, step] of plan.steps.entries()) {
-        if (step.kind !== 'statement' || step.statement.protocolTest) continue
-        const kind = statementKind(step.statement.sql)
-        if (at < (shortest.get(kind)?.steps.length ?? Infinity))
-          shortest.set(kind, { ...plan, steps: plan.steps.slice(0, at + 1) })
-      }
-    const missed: string[] = []
-    for (const [kind, plan] of shortest) {
-      own.length = 0
-      let isInCase = false
-      const matches = (sql: string): boolean => {
-        const isStep = isInCase && statementKind(sql) === kind
-        isInCase ||= sql.startsWith('SET search_path')
-        return isStep
-      }
-      const trial = await failAt(matches, () => run(plan))
-      if (trial && own.length + trial.observed === 0) missed.push(kind)
-    }
-    expect(shortest.size).toBeGreaterThan(10)
-    expect(missed).toEqual([])
-  })
-
   const SCRIPT = 'CREATE TABLE t (i INTEGER); INSERT INTO t VALUES (1); SELECT 4711;'
   /** The requests of each phase are the first that match after the case's last step, or from the start. */
   const PHASES: readonly (readonly [string, RegExp, boolean])[] = [
@@ -155,54 +106,3 @@ describe.each(FAILURES)('%s', (name, failure) => {
       }
   })
 })
-
-test('each failure of each request of a concurrent client is a mismatch', TIMEOUT, async () => {
-  const { url } = await useAnsweringRelay(() => undefined)
-  const { plans, run, own, profile } = await useFirstCases(url)
-  const outcomes = FAILURES.map(
-    ([, one]): Outcome =>
-      typeof one === 'object' && 'sqlstate' in one
-        ? { kind: 'error', ...one, errorClass: classifyPgError(one.sqlstate, one.message) }
-        : { kind: 'unknown', reason: 'connection-lost', detail: 'the connection was closed' },
-  )
-  const concurrentPlans = plans.filter((plan) => plan.clients && !findFaultClient(plan))
-  expect(concurrentPlans.length).toBeGreaterThan(3)
-  // Clients take seconds, so each case runs once, and the failures replace the responses in its history.
-  for (const plan of concurrentPlans) {
-    const { evidence } = await run(plan)
-    const { concurrent = expect.unreachable() } = evidence
-    expect(clientErrors.judge(evidence, profile)).toMatchObject({ kind: 'agree' })
-    const requests = concurrent.clients.flat().filter((one) => one.kind === 'statement')
-    const byClass = new Map(requests.map((one) => [skeleton(one.statement.sql), one]))
-    for (const [sql, request] of byClass)
-      for (const outcome of outcomes) {
-        const clients = [[{ ...request, outcomes: [outcome] }]]
-        const failed = { ...evidence, concurrent: { ...concurrent, clients } }
-        expect(clientErrors.judge(failed, profile).kind, sql).toBe('mismatch')
-      }
-  }
-  expect(own).toEqual([])
-})
-
-/** Opens a server as the subject, and generates the first case of each workload that it can run. */
-async function useFirstCases(url: string) {
-  const own: UnexpectedFailure[] = []
-  const specs = { ...resolveSides({ subject: url }), skipsCancelProbe: true }
-  const opened = await openSides(specs, () => {}, { onUnexpected: (one) => void own.push(one) })
-  onTestFinished(() => opened.close())
-  const { sides } = opened
-  const { profile } = sides
-  const oracles = filterSupportedOracles(ORACLES, sides, () => {})
-  const supports = (one: Capability): boolean => profile.capabilities.has(one)
-  const context = { supports, maxSteps: 20, clients: { writers: 3, sessions: 3, commits: 30 } }
-  const plans = WORKLOADS.filter(({ requires }) => requires.every(supports)).map((workload) =>
-    planOfCase(workload, context, { seed: 1n, index: 0 }),
-  )
-  const run = async (plan: Plan) => {
-    const observer = { ledger: new Ledger(), from: { workload: 'first', seed: '1', index: 0 } }
-    const settings = { ...buildTrialSettings(120_000), observer }
-    const { evidence } = await tryPlan(plan, sides, oracles, settings)
-    return { evidence, observed: observer.ledger.listOpen().length }
-  }
-  return { plans, run, own, profile }
-}
