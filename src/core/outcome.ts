@@ -107,6 +107,8 @@ export interface ViolationFacts {
   readonly code?: ViolationCode
   /** The type byte of the offending message, such as `Z`. */
   readonly messageType?: string
+  /** The name of the acknowledgement that was due before it, such as `BindComplete`. */
+  readonly omitted?: string
   /** The wording for reports, if it differs from `what`. */
   readonly text?: string
 }
@@ -197,7 +199,7 @@ export interface Reply {
   readonly status: TransactionStatus | undefined
   /** The first few warnings and notices of the response. Absent if there were none. */
   readonly notices?: readonly Notice[]
-  /** The server rejected the statement as not supported before it came to its Execute. */
+  /** The server rejected the statement, and any before it, as not supported before it came to an Execute. */
   readonly isUnexecuted?: true
   /** The server's error for the planned protocol mode. `outcomes` are those of a plainer mode. */
   readonly modeRejection?: Failure

@@ -66,6 +66,8 @@ export interface SymptomFacts {
   /** A wrong column type, command tag or transaction status. */
   readonly replacement?: ExpectedAndActual
   readonly violation?: ViolationCode
+  /** The acknowledgement that a readable response lacks. Whichever message shows that, it is one bug. */
+  readonly omitted?: string
   /** The injected faults after which a write was lost. */
   readonly faults?: string
   /** The error of a statement that fails only on the subject, without names and values. */

@@ -181,7 +181,7 @@ async function sendAsOneTransaction(batch: Statement, { send, plainly }: Stateme
   return run.finish()
 }
 
-function splitBatch(batch: Statement): readonly Statement[] {
+export function splitBatch(batch: Statement): readonly Statement[] {
   const slices = splitStatements(batch.sql)
   if (slices.length <= 1) return [batch]
   return slices.map(({ text }) => ({

@@ -212,9 +212,10 @@ async function executeEachStep(
     sendWithCatalogLookup({ plan, stepIndex: index, records }, async (step) =>
       step?.kind === 'fault'
         ? { ...EMPTY_REPLY, effect: await faults.execute(step, index) }
-        : executeStep(step, sessions, limitStep(execution, index, records.length), (one) =>
-            lookahead.spell(index, one),
-          ),
+        : executeStep(step, sessions, limitStep(execution, index, records.length), {
+            spell: (one) => lookahead.spell(index, one),
+            expected: execution.expected?.[index]?.outcomes,
+          }),
     )
   const ahead = new BlockedWriters(send, execution.nowNs)
   for (const [stepIndex, step] of plan.steps.entries()) {
@@ -299,7 +300,7 @@ async function executeStep(
   step: Exclude<Step, FaultStep> | undefined,
   sessions: OpenSessions,
   execution: Execution,
-  spell: (statement: Statement) => Statement,
+  { spell, expected }: { spell: (one: Statement) => Statement; expected?: Reply['outcomes'] },
 ) {
   switch (step?.kind) {
     case undefined:
@@ -321,9 +322,11 @@ async function executeStep(
       const protocolTest = test && (await session.session.testProtocol?.(test, execution.limits))
       const reply = keepReadableColumns(
         step.statement,
-        await sendInWorkingMode(spell(step.statement), session.status, (one) =>
-          session.send(one, execution),
-        ),
+        await sendInWorkingMode(spell(step.statement), {
+          send: (one) => session.send(one, execution),
+          before: session.status,
+          expected,
+        }),
       )
       return protocolTest ? { ...reply, protocolTest } : reply
     }
@@ -416,11 +419,10 @@ class ClientGroups {
         const ofClient = { ...limits, isConcurrent: true, isNodePaused }
         const invokedNs = nowNs()
         const session = sessions.get(name)?.session
-        const reply = await sendInWorkingMode(
-          statement,
-          statuses.get(name) ?? 'I',
-          async (one) => (await session?.send(one, ofClient)) ?? CLOSED,
-        )
+        const reply = await sendInWorkingMode(statement, {
+          send: async (one) => (await session?.send(one, ofClient)) ?? CLOSED,
+          before: statuses.get(name) ?? 'I',
+        })
         statuses.set(name, reply.status)
         sessions.recordWrites(name, statement, reply)
         if (connecting.has(name) || faults.hasAny) return reply

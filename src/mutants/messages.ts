@@ -210,11 +210,8 @@ export const MESSAGES = {
 
 const isError = ({ type }: WireMessage) => type === 'E'
 
-/** Keeps a message that ends its response, because the client would hang without it. */
 function defineOmission(summary: string, type: string): ProxyMutant {
-  return defineResponseMutant(summary, (answer) =>
-    answer.filter((one, at) => one.type !== type || at === answer.length - 1),
-  )
+  return defineResponseMutant(summary, (answer) => answer.filter((one) => one.type !== type))
 }
 
 function mapTransactionStatus(

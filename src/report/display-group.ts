@@ -35,6 +35,7 @@ export function getDisplayGroup(
     mismatch.code === 'failed-commit-acknowledged' ? COMMIT_TAG : mismatch,
   )
   const { code = mismatch.mismatch, facts } = complete
+  if (facts.violation?.omitted) return `${code} | no ${facts.violation.omitted}`
   const symptom = describeSymptom(complete, sql)
   const kinds = [...new Set(listStatementKinds(sql))]
   const kind = isRegression ? kinds.join('; ') : symptom === undefined && classifyBatch(kinds)

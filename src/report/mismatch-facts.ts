@@ -31,7 +31,12 @@ const factsSchema = z
     outcomes: bothOf(outcomeSchema).partial(),
     objects: bothOf(z.array(objectSchema).readonly()),
     violation: z
-      .object({ code: z.enum(VIOLATION_CODES), messageType: z.string(), text: z.string() })
+      .object({
+        code: z.enum(VIOLATION_CODES),
+        messageType: z.string(),
+        omitted: z.string(),
+        text: z.string(),
+      })
       .partial(),
     tablePresence: z.enum(['missing', 'unexpected']),
     previous: z.string(),

@@ -22,6 +22,7 @@ export const symptomSchema = z
     outcomes: bothOf(z.string()),
     replacement: bothOf(z.string()),
     violation: z.enum(VIOLATION_CODES),
+    omitted: z.string(),
     faults: z.string(),
     newError: z.string(),
     lastWords: z.string(),

@@ -133,6 +133,8 @@ function describeFacts(
     const [right, wrong] = formatCellPair(cell.expected, sent)
     return [[right === wrong ? `${right} in PostgreSQL's format` : right + column], [wrong]]
   }
+  if (code === 'protocol-violation' && facts.violation?.omitted)
+    return [[facts.violation.omitted], ['a response without it']]
   if (code === 'protocol-violation' && facts.detail)
     return [['a valid response'], [expandMessageTypeBytes(facts.violation?.text ?? facts.detail)]]
   if (code === 'missing-result-set' && step) return [[step.reference], ['no result set']]

@@ -15,8 +15,8 @@ function expand(breach: Breach): Exclude<Breach, string> {
 
 /** Completes a breach with the beginning of its sentence, such as `a row`. */
 export function beginSentence(start: string, breach: Breach, messageType?: string): Breach {
-  const { what, text, code } = expand(breach)
-  return { what: `${start} ${what}`, text: text && `${start} ${text}`, code, messageType }
+  const { what, text, ...facts } = expand(breach)
+  return { ...facts, what: `${start} ${what}`, text: text && `${start} ${text}`, messageType }
 }
 
 /** The endpoint violated the protocol. */

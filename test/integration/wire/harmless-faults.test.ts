@@ -16,6 +16,7 @@ import { startFaultProxies } from '../../../src/targets/postgres-protocol/faulty
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { generic } from '../../../src/targets/profile/generic.js'
+import { createProject } from '../../cluster/project.js'
 import { type React, useAnsweringRelay } from '../../harness/answering-relay.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
@@ -67,7 +68,7 @@ SELECT 1 AS v;
 -- @delivery extended messages=PDHBE
 -- @params INTEGER '1'
 INSERT INTO t VALUES ($1, 'nan');
--- @delivery prepared
+-- @delivery prepared messages=PBDHE
 INSERT INTO t VALUES (2, 2);
 -- @delivery extended
 SELECT d FROM t ORDER BY i;`
@@ -99,6 +100,23 @@ describe('a harmless protocol fault', () => {
     'tag-count-off',
     'login-unconfirmed',
   ])('nor does %s', { tags: 'slow' }, expectHidesNothing)
+
+  test.each<MutantName>(['bind-unconfirmed', 'parameters-undescribed', 'no-data-missing'])(
+    '%s is one finding, whichever message shows it',
+    { tags: 'slow', timeout: 600_000 },
+    async (mutant) => {
+      const project = createProject((await useAnsweringRelay(() => undefined)).url)
+      const steps = ['CREATE TABLE t (i INTEGER)', 'INSERT INTO t VALUES (1)', 'SELECT i FROM t']
+      const modes = ['extended', 'extended messages=PDHBE', 'prepared messages=PDSBE']
+      const text = `-- goldeneye case 1\n${steps.map((sql, at) => `-- @delivery ${modes[at]}\n${sql};\n`).join('')}`
+      const flags = `--reduce-budget 0 --mutant ${mutant}`
+      const ids = new Set((await project.replay(text, 1, `${flags} --verbose`)).match(/GE-\w+/g))
+      expect(ids.size).toBe(1)
+      await project.run(`known add ${[...ids][0]} --issue https://example.org/1 --reason old`, 0)
+      await project.replay(text, 0, flags)
+      await project.replay(text, 1, `${flags}+bind-confirmed-twice+tag-count-off`)
+    },
+  )
 
   test('hides no second fault in the same response', { tags: 'slow' }, async () => {
     const run = await useServer()
@@ -139,6 +157,41 @@ SELECT d FROM t;`
     const working = await run(COMMITS)
     expect(listRegressions(rejected, working)).toEqual([])
     expect(listRegressions(working, rejected)).toEqual(['step 3 succeeds', 'step 4 succeeds'])
+  })
+
+  const BATCH = `-- @batch
+INSERT INTO t VALUES ('nan'); INSERT INTO t VALUES (2); SELECT count(*) AS n FROM t;
+-- @end
+SELECT d FROM t ORDER BY d;`
+
+  test.for(['pipeline', 'pipeline sync=each', 'simple'])(
+    'is replaced for a batch in the mode %s',
+    { tags: 'slow' },
+    async (mode) => {
+      let rejects = false
+      const run = await useServer((sql, isSimple) => {
+        const isRejected = mode === 'simple' ? /^(?:INSERT|SELECT 1).*; \w/.test(sql) : !isSimple
+        return rejects && isRejected ? REJECTION : undefined
+      })
+      const text = `CREATE TABLE t (d DOUBLE);\n-- @delivery ${mode}\n${BATCH}`
+      const working = await run(text)
+      rejects = true
+      const rejected = await run(text)
+      expect(listKinds(rejected)).toEqual([])
+      expect(rejected.evidence.subject.records[1]).toMatchObject({
+        modeRejection: REJECTION,
+        outcomes: [{ kind: 'done' }, { kind: 'done' }, { rows: [['2']] }],
+      })
+      expect(listKinds(await run(text, 'nan-as-null'))).toContain('value')
+      expect(listRegressions(rejected, working)).toEqual([])
+      expect(listRegressions(working, rejected)).not.toEqual([])
+    },
+  )
+
+  test('is not assumed for a batch that may have had an effect', { tags: 'slow' }, async () => {
+    const run = await useServer((sql) => (sql.includes('(2); ') ? REJECTION : undefined))
+    const { evidence } = await run(`CREATE TABLE t (d DOUBLE);\n${BATCH}`)
+    expect(evidence.subject.records[1]?.outcomes).toMatchObject([REJECTION])
   })
 
   test('is not blamed for a statement that every mode rejects', { tags: 'slow' }, async () => {

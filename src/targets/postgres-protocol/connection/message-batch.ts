@@ -5,6 +5,7 @@ import { type CopyLayout, hasCopyFromStdin } from '../../../sql/copy-from-stdin.
 import { parseCopyToStdout } from '../../../sql/copy-to-stdout.js'
 import { takeRequiredParameters } from '../../../sql/parameters.js'
 import { splitStatements } from '../../../sql/split.js'
+import { isRead } from '../../../sql/statement-kind.js'
 import type { WireParameter } from '../parameter-oids.js'
 
 export interface WireStatement {
@@ -62,9 +63,9 @@ export type ExpectedResponse =
   | { readonly kind: 'execute'; readonly paging: Paging | undefined }
   /**
    * Messages deferred until all earlier responses have arrived, because a driver would wait here or
-   * a pending COPY would ignore a Sync.
+   * a pending COPY would ignore a Sync. With `awaitsFirst`, the first response is enough.
    */
-  | { readonly kind: 'held'; readonly bytes: Buffer }
+  | { readonly kind: 'held'; readonly bytes: Buffer; readonly awaitsFirst?: boolean }
 
 /** The bytes to send together for a statement, and the responses that the endpoint must return, in order. */
 export interface MessageBatch {
@@ -85,6 +86,8 @@ interface Part {
   readonly isCopyIn?: boolean
   /** The client waits for the responses to this part before it continues. */
   readonly isAwaited?: boolean
+  /** The first response shows that Flush works. Waiting for an omitted acknowledgement would hide the statement's effect. */
+  readonly awaitsFirst?: boolean
 }
 
 /** The limit for a paged read whose size is unknown. */
@@ -115,9 +118,10 @@ function joinParts(parts: readonly Part[]): Pick<MessageBatch, 'bytes' | 'owed'>
   const owed = first.flatMap((part) => part.owed)
   if (end === 0) return { bytes, owed }
   const rest = joinParts(parts.slice(end))
+  const { isAwaited, awaitsFirst } = first.at(-1) ?? {}
   return {
-    bytes: first.at(-1)?.isAwaited ? bytes : Buffer.concat([bytes, serialize.flush()]),
-    owed: [...owed, { kind: 'held', bytes: rest.bytes }, ...rest.owed],
+    bytes: isAwaited ? bytes : Buffer.concat([bytes, serialize.flush()]),
+    owed: [...owed, { kind: 'held', bytes: rest.bytes, awaitsFirst }, ...rest.owed],
   }
 }
 
@@ -136,7 +140,11 @@ function buildParts(statement: WireStatement): readonly Part[] {
 }
 
 export function expectQuery(text: string): ExpectedResponse {
-  return { kind: 'query', asRows: undefined, isEmpty: splitStatements(text).length === 0 }
+  return { kind: 'query', asRows: undefined, isEmpty: isEmpty(text) }
+}
+
+function isEmpty(text: string): boolean {
+  return splitStatements(text).length === 0
 }
 
 const COPY_OPTIONS = { text: '', csv: ' (FORMAT csv)', binary: ' (FORMAT "binary")' } as const
@@ -197,8 +205,8 @@ function buildExtendedQueryMessages(
   statement: WireStatement,
   prepared: WireStatement['prepared'],
 ): readonly Part[] {
-  const { wire } = statement
-  if (wire?.fetchRows === undefined || wire.describeOnly || hasCopyFromStdin(statement.text))
+  const { wire, text } = statement
+  if (wire?.fetchRows === undefined || wire.describeOnly || hasCopyFromStdin(text) || isEmpty(text))
     return [...buildStatementMessages(statement, { prepared }), SYNC]
   const paging = {
     rowsMax: wire.fetchRows,
@@ -233,6 +241,7 @@ function buildStatementMessages(
       owed: sent.flatMap(({ owed }) => owed),
       isCopyIn: group.endsWith('E') && hasCopyFromStdin(statement.text),
       isAwaited: /[SH]$/.test(group),
+      awaitsFirst: group.endsWith('H') && !(group.includes('D') && isRead(statement.text)),
     }
   })
 }

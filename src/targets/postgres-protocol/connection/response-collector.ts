@@ -48,6 +48,9 @@ const UNANSWERED: Readonly<Partial<Record<ExpectedResponse['kind'], string>>> = 
   'describe-only': 'Describe',
 }
 
+/** What any other of those requests lacks is NoData, unless rows follow. */
+const OMITTED: typeof UNANSWERED = { parse: 'ParseComplete', bind: 'BindComplete' }
+
 type MessageKinds = readonly BackendMessage['kind'][]
 
 const DESCRIPTION: MessageKinds = ['parameter-description', 'row-description', 'no-data']
@@ -163,7 +166,13 @@ export class ResponseCollector {
     if (isOver && message.kind !== 'ready') throw this.unexpectedMessage(frame)
     const isDue = this.skipOmitted(message.kind, frame)
     if (!isDue && IGNORABLE.includes(message.kind)) return this.tolerateMisplaced(frame)
-    return this.takeMessage(message, frame) ?? this.takeHeld(0)
+    return this.takeMessage(message, frame) ?? this.takeHeld(0) ?? this.takeUnawaited()
+  }
+
+  private takeUnawaited(): Buffer | undefined {
+    const at = this.owed.findIndex(({ kind }) => !UNANSWERED[kind])
+    const next = this.owed[at]
+    return next?.kind === 'held' && next.awaitsFirst ? this.takeHeld(at) : undefined
   }
 
   /**
@@ -175,7 +184,7 @@ export class ResponseCollector {
     const count = this.owed.findIndex((owed) => begins(owed) || !UNANSWERED[owed.kind])
     if (!begins(this.owed[count])) return false
     for (let left = count; left > 0; left -= 1) {
-      this.tolerateMisplaced(frame)
+      this.tolerateMisplaced(frame, OMITTED[this.head ?? 'sync'] ?? 'NoData')
       if (this.head === 'parse') this.owed.shift()
       else if (this.head === 'bind') this.onBindComplete(frame)
       // Without any description, there is no sign that the statement returns no rows.
@@ -189,10 +198,10 @@ export class ResponseCollector {
     return true
   }
 
-  private tolerateMisplaced(frame: BufferedMessage): undefined {
+  private tolerateMisplaced(frame: BufferedMessage, omitted?: string): undefined {
     this.surplusBytes += frame.end - frame.start
     if (this.surplusBytes > SURPLUS_BYTES_MAX) throw this.unexpectedMessage(frame)
-    this.misplaced ??= this.unexpectedMessage(frame)
+    this.misplaced ??= this.unexpectedMessage(frame, omitted)
   }
 
   private takeMessage(message: BackendMessage, frame: BufferedMessage): Buffer | undefined {
@@ -293,7 +302,10 @@ export class ResponseCollector {
       isBinaryAt(formats, at) ? one : markUnrequestedBinary(one),
     )
     if (head?.kind.startsWith('describe-') && !this.hasParameters)
-      this.tolerateViolation(frame, 'comes without a ParameterDescription before it')
+      this.tolerateViolation(frame, {
+        what: 'comes without a ParameterDescription before it',
+        omitted: 'ParameterDescription',
+      })
     this.hasParameters = false
     if (head?.kind === 'describe-first') {
       this.known = columns
@@ -410,7 +422,8 @@ export class ResponseCollector {
       message,
       ...(!sqlstate && { lacksSqlstate: true as const }),
     }
-    this.isUnexecuted = !!(this.head && UNANSWERED[this.head]) && saysNotSupported(failure)
+    const isEarly = !!(this.head && UNANSWERED[this.head]) && saysNotSupported(failure)
+    this.isUnexecuted = isEarly && (this.isUnexecuted || this.outcomes.length === 0)
     this.push(failure)
     this.hasFailed = true
     if (this.head === 'query') this.owed[0] = { kind: 'sync' }
@@ -547,12 +560,13 @@ export class ResponseCollector {
     else this.tolerateViolation(frame, breach)
   }
 
-  private unexpectedMessage(frame: BufferedMessage): WireViolation {
+  private unexpectedMessage(frame: BufferedMessage, omitted?: string): WireViolation {
     if (this.misplaced) return this.misplaced
     const breach = describeMessage(frame.type, {
       code: 'unexpected-message',
       what: 'has no place here',
       text: 'is not allowed here',
+      omitted,
     })
     return new WireViolation(breach, getMessageBytes(frame), this.head && UNANSWERED[this.head])
   }

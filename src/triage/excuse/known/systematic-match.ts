@@ -17,7 +17,7 @@ export function buildSystematicMatch(
   // A process that dies has a bug in that statement. A missing error is covered only for its class.
   if (key.lost === 'server' || key.symptom.outcomes?.actual === 'unknown crash') return undefined
   const isGeneral = uses.length === 0 && kind !== 'crash' && kind !== 'hang'
-  const always = isGeneral ? generalizeSymptom(key) : undefined
+  const always = isGeneral || key.symptom.omitted ? generalizeSymptom(key) : undefined
   const isOnlyCount = kind === 'affected-rows' && hasRightRows && always !== undefined
   const isSystematic = isSystematicMismatch(key) && (kind !== 'type' || always !== undefined)
   if (!isSystematic && !isOnlyCount) return undefined

@@ -202,5 +202,5 @@ export function isReportingDifference(key: DifferenceKey): boolean {
 
 /** Returns a key for a difference's symptom, independent of its statement and oracle. */
 export function buildBaseSymptomKey({ kind, shows, symptom }: DifferenceKey): string {
-  return JSON.stringify([kind, treatUnreadAsRows(symptom) ?? shows])
+  return JSON.stringify([kind, symptom.omitted ?? treatUnreadAsRows(symptom) ?? shows])
 }

@@ -272,6 +272,9 @@ function describeProtocolViolation(evidence: Evidence, mismatch: Mismatch): Diff
   }
   // Identify the bug by the format that arrived, whichever was requested or described.
   if (FORMATS.has(mismatch.subject)) return { ...pattern, fault: mismatch.subject }
+  const omitted = violation?.facts?.omitted
+  if (omitted && pairOutcomes(evidence, mismatch).every(([, one]) => one?.kind !== 'violation'))
+    return { ...pattern, omitted }
   const before =
     violation &&
     pattern.violation === 'unexpected-message' &&

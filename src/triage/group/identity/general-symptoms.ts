@@ -15,6 +15,7 @@ interface KeyedSymptom {
 export function generalizeSymptom({ kind, symptom, fault }: KeyedSymptom): string | undefined {
   const { outcomes, replacement, newError } = symptom
   const always = (actual: string) => printReplacement({ expected: '*', actual })
+  if (symptom.omitted) return always(`no ${symptom.omitted}`)
   if (kind === 'value' || kind === 'protocol' || kind === 'affected-rows')
     return fault && always(fault)
   // Only some statements of a batch got a result.
