@@ -38,8 +38,9 @@ export function compareColumns(
   )
     return { parts }
   const compare = (part: string, indices: readonly number[]): boolean => {
-    const values = printValues(right, indices)
-    const isSame = values === printValues(left, indices)
+    const print = isSummed ? printSums : printValues
+    const values = print(right, indices)
+    const isSame = values === print(left, indices)
     if (!isSame) parts.set(part, shortHash(values, HASH_LENGTH))
     return isSame
   }
@@ -67,6 +68,12 @@ function hashShapes({ rows }: TableRows, at: number): readonly (readonly [string
     `${at + 1}.${name}`,
     shortHash(`${shape}`, SHAPE_HASH_LENGTH),
   ])
+}
+
+function printSums(table: TableRows, indices: readonly number[]): string {
+  const isUsed = (_: unknown, at: number) =>
+    indices.length > 1 ? indices.includes(at - 1) : at === 0
+  return printValues({ ...table, rows: table.rows.filter(isUsed) }, indices)
 }
 
 function printValues({ rows }: TableRows, indices: readonly number[]): string {

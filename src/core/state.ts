@@ -43,7 +43,10 @@ export interface StateContents {
   readonly objects: ReadonlyMap<string, string>
   /** The rows behind some of the digests, under the same keys. They show which columns differ. */
   readonly tables?: ReadonlyMap<string, TableRows>
-  /** For tables with too many or too long rows to read: one row that holds a checksum of each column. */
+  /**
+   * For tables with too many or too long rows to read: one row that holds a checksum of each column. In the
+   * further rows, each column is paired with the first column, with the second, and so on.
+   */
   readonly columnSums?: ReadonlyMap<string, TableRows>
   /**
    * For the same tables, three rows: each column's smallest text, its largest, and NULL if it has one or

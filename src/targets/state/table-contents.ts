@@ -1,3 +1,4 @@
+import { findMax } from '../../core/long-lists.js'
 import type { Outcome, Rows } from '../../core/outcome.js'
 import type { TableRows } from '../../core/state.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
@@ -19,6 +20,8 @@ export type StoredTable = CatalogEntry & { readonly columns: readonly StoredColu
 /** A longer row is cut, and ends with its hash so that it still differs from similar rows. */
 const ROW_LENGTH_MAX = 1_000
 const CELL_LENGTH_MAX = 100
+/** Each column of a summarized table is paired with this many of the first columns. */
+const PAIRED_COLUMNS_MAX = 8
 
 /**
  * Reads each table's index, its row count and the sum of its rows' MD5 hashes. It avoids hash(),
@@ -37,13 +40,16 @@ export function readChecksums(
 
 /** What is read of a table with too many or too long rows. */
 export interface ColumnSummary {
-  /** One row with a checksum of each column. */
+  /** See `StateContents.columnSums`. */
   readonly sums: TableRows
   /** See `StateContents.columnBounds`. */
   readonly bounds: TableRows
 }
 
-/** Summarizes each column of each table. Returns nothing if the query fails. */
+/**
+ * Summarizes each column of each table. Returns nothing if the query fails. Only a later rerun shows which
+ * columns vary, so checksums of pairs of columns stand for the rows without them.
+ */
 export async function readColumnSummaries(
   scope: string,
   tables: readonly StoredTable[],
@@ -52,19 +58,24 @@ export async function readColumnSummaries(
   if (tables.length === 0) return []
   const bound = (aggregate: string): string =>
     `coalesce(substr(${aggregate}(nullif(cell, ${NULL})), 1, ${CELL_LENGTH_MAX}), ${NULL})`
+  const width = Math.min(PAIRED_COLUMNS_MAX, findMax(tables.map(({ columns }) => columns.length)))
+  const paired = Array.from({ length: width }, (_, at) => at + 1)
+  const hashes = paired.map((at) => `md5_number_lower(cells[${at}]) AS h${at}`)
+  const pairs = paired.map((at) => `coalesce(sum(xor(own, h${at})::HUGEINT), 0)::VARCHAR AS p${at}`)
   // One aggregate for each column would split every row that many times.
   const from = (rows: string, { columns }: StoredTable): string =>
-    `(SELECT place, sum(md5_number_lower(cell)::HUGEINT)::VARCHAR AS total, ${bound('min')} AS low, ${bound('max')} AS high,
-CASE WHEN bool_or(cell = ${NULL}) THEN ${NULL} ELSE ${bound('min')} END AS gap
-FROM (SELECT unnest(string_split(text, ${BETWEEN_COLUMNS})) AS cell, unnest(range(${columns.length})) AS place FROM ${rows})
+    `(SELECT place, sum(own::HUGEINT)::VARCHAR AS total, ${bound('min')} AS low, ${bound('max')} AS high,
+CASE WHEN bool_or(cell = ${NULL}) THEN ${NULL} ELSE ${bound('min')} END AS gap, ${pairs.join(', ')}
+FROM (SELECT *, md5_number_lower(cell) AS own FROM (SELECT unnest(cells) AS cell, unnest(range(${columns.length})) AS place, ${paired.map((at) => `h${at}`)}
+FROM (SELECT cells, ${hashes.join(', ')} FROM (SELECT string_split(text, ${BETWEEN_COLUMNS}) AS cells FROM ${rows}))))
 WHERE place IS NOT NULL GROUP BY place)`
-  const select = ['total', 'low', 'high', 'gap']
+  const select = ['low', 'high', 'gap', 'total', ...paired.map((at) => `p${at}`)]
     .map((name) => `hex(string_agg(${name}, ${BETWEEN_COLUMNS} ORDER BY place))`)
     .join(', ')
   const all = parseRows(await queryTables({ scope, select, from }, tables, run), tables)
   return all.map(({ columns, rows }) => ({
-    sums: { columns, rows: rows.slice(0, 1) },
-    bounds: { columns, rows: rows.slice(1) },
+    bounds: { columns, rows: rows.slice(0, 3) },
+    sums: { columns, rows: rows.slice(3) },
   }))
 }
 

@@ -50,3 +50,19 @@ test('a wrong cell among two million shows beside a varying column', { tags: 'sl
   expect(listWrongParts(['made'])).toEqual(['2'])
   expect(listWrongParts(['made', 'a'])).toEqual([])
 })
+
+test('values that are swapped between the rows of a large table show beside varying columns', async () => {
+  const run = await openDatabase()
+  const read = async (varying: number, swapped: string) => {
+    await run(`CREATE SCHEMA IF NOT EXISTS goldeneye_s; CREATE OR REPLACE TABLE goldeneye_s.t AS
+      SELECT i + ${varying} AS made, 0 AS fixed, i, i * ${varying} AS token, ${swapped} AS a FROM range(1001) AS r(i)`)
+    return (await readState('n', scope, run)) as StateReport
+  }
+  const expected = await read(1, 'i')
+  const [key = ''] = expected.objects.keys().filter((one) => one.startsWith(ROWS_KEY))
+  const listWrongParts = (actual: StateReport) => [
+    ...(compareColumns(key, [expected, actual], ['made', 'token'])?.parts.keys() ?? []),
+  ]
+  expect(listWrongParts(await read(2, 'i'))).toEqual([])
+  expect(listWrongParts(await read(2, 'if(i IN (7, 8), 15 - i, i)'))).toEqual(['pairing'])
+})
