@@ -44,14 +44,14 @@ export function comparisonAt(
   const { plan, reference, unrepeated, concurrent } = evidence
   const step = plan.steps[place.stepIndex]
   if (step?.kind !== 'statement') return AS_BAG
-  const { outcomes, allowed } = reference.records[place.stepIndex] ?? {}
+  const { outcomes, allowed, isOrderSettled } = reference.records[place.stepIndex] ?? {}
   const outcome = outcomes?.[place.answer]
   const { sql } = step.statement
   // In a multi-statement text, use only the statement that produced this result.
   const own = place.answers > 1 ? (splitStatements(sql)[place.answer]?.text ?? sql) : sql
   if (movesSessions && READS_SEARCH_PATH.test(own))
     return { rows: 'columns', because: 'the profile says that the search path may change' }
-  const determine = evidence.choices ? determineAfterAsking : determinedBy
+  const determine = evidence.choices || isOrderSettled ? determineAfterAsking : determinedBy
   const determined = determine({ ...step.statement, sql: own }, outcome, unstable, allowed)
   const left = unrepeated?.answers.find((one) => isAt(one, place))
   const relaxed = left ? relaxComparison(determined, left, outcome) : determined

@@ -34,6 +34,8 @@ export interface StepRecord extends Reply {
   readonly effect?: SessionEffect
   /** Set on the reference only, if the statement has more than one valid result. */
   readonly allowed?: AllowedRows
+  /** Set on the reference of a streamed file, if no other order of rows explains a difference from this result. */
+  readonly isOrderSettled?: true
   /** The result of the statement's protocol test. Only for a subject that speaks the protocol. */
   readonly protocolTest?: ProtocolTestResult
   /** The problems that the server logged during this step. Undefined if its log is not monitored. */

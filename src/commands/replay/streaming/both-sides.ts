@@ -1,14 +1,19 @@
 import { printInputSql } from '../../../cases/import/lost/lost-statement.js'
+import { compareWithoutAsking } from '../../../compare/determined/whole-nondeterminism.js'
 import { TargetLost } from '../../../core/errors.js'
-import type { Evidence, StepRecord } from '../../../core/history.js'
+import type { Evidence, History, StepRecord } from '../../../core/history.js'
 import { LIMITATION } from '../../../core/input.js'
-import type { Outcome } from '../../../core/outcome.js'
-import type { Plan, SessionSpec, Step } from '../../../core/plan.js'
+import { isSuccess, type Outcome } from '../../../core/outcome.js'
+import { type Plan, type SessionSpec, type Step, statementAt } from '../../../core/plan.js'
+import type { Target } from '../../../core/target.js'
+import type { Oracle } from '../../../core/verdict.js'
 import { type AllowedRowsFinder, LookupAborted } from '../../../execute/allowed-rows.js'
+import { followChoices } from '../../../execute/both-sides/follow-choices.js'
 import { buildExecutionOptions, type OneSide } from '../../../execute/both-sides/one-side.js'
 import { hasCrashed, WITHHELD_REASON } from '../../../execute/both-sides/reference-crash.js'
 import type { Sides, TrialSettings } from '../../../execute/both-sides/trial-settings.js'
 import { WindowExecution } from '../../../execute/window-execution.js'
+import { changesNothing } from '../../../sql/effects.js'
 import { mayFailOnRow } from '../../../sql/row-errors.js'
 
 /** The number of steps sent between checks of the total result size. */
@@ -25,14 +30,25 @@ export class BothSides {
     private readonly subject: WindowExecution,
     private readonly sides: Sides,
     private readonly common: Omit<OneSide, 'profile'>,
+    private readonly oracles: readonly Oracle[],
   ) {}
 
-  static async open(sides: Sides, settings: TrialSettings): Promise<BothSides> {
+  static async open(
+    sides: Sides,
+    settings: TrialSettings,
+    oracles: readonly Oracle[],
+  ): Promise<BothSides> {
     const scope = { ...settings.nextScope(), turn: 0 }
     const reference = await WindowExecution.open(sides.reference, scope)
     try {
       const subject = await WindowExecution.open(sides.subject, scope)
-      return new BothSides(reference, subject, sides, { scope, settings, oracles: [] })
+      return new BothSides(
+        reference,
+        subject,
+        sides,
+        { scope, settings, oracles: [] },
+        oracles.filter((one) => one.judgeEachStep),
+      )
     } catch (error) {
       await reference.close()
       throw error
@@ -50,7 +66,9 @@ export class BothSides {
     }
     let [done, length] = [0, 0]
     while (done < steps.length && length < RESULTS_LENGTH_MAX) {
-      const end = findSplitPoint(steps, done + CHUNK_STEPS)
+      // The reference stops after a query that chooses rows, so that it can run it with other orders.
+      const choosing = steps.slice(done, done + CHUNK_STEPS).findIndex(choosesRows)
+      const end = findSplitPoint(steps, done + (choosing + 1 || CHUNK_STEPS))
       const plan: Plan = { sessions, steps: steps.slice(done, end), features: [] }
       for (const [side, added] of await this.runChunk(plan))
         for (const one of added) {
@@ -90,14 +108,52 @@ export class BothSides {
       ),
     ] as const
     await Promise.allSettled(running) // Let both sides finish before throwing.
+    const [expected, actual] = [await running[0], await running[1]]
     return [
-      ['reference', await running[0]],
-      ['subject', await running[1]],
+      ['reference', await this.followLastQuery(plan, expected, actual)],
+      ['subject', actual],
     ] as const
   }
 
+  /** If the last step chooses rows, looks for the subject's choice in the reference's current state. */
+  private async followLastQuery(
+    whole: Plan,
+    expected: readonly StepRecord[],
+    actual: readonly StepRecord[],
+  ): Promise<readonly StepRecord[]> {
+    const stepIndex = whole.steps.length - 1
+    const [step, left, right] = [whole.steps[stepIndex], expected[stepIndex], actual[stepIndex]]
+    if (!choosesRows(step) || !left || !right || !left.outcomes.every(isSuccess)) return expected
+    const { reference, subject, profile } = this.sides
+    const toHistory = ({ facts }: Target, records: readonly StepRecord[]): History => ({
+      target: facts,
+      records: records.map((one) => ({ ...one, stepIndex: 0 })),
+      state: [],
+    })
+    // An error at run time would abort the file's transaction.
+    const isIdle = left.status === 'I'
+    if (!isIdle && mayFailOnRow(step.statement.sql)) return expected
+    const run = async (plan: Plan): Promise<History> => {
+      const sql = statementAt(plan, 0)?.sql ?? ''
+      const isSafe = isIdle || !/\berror\(/.test(sql)
+      const records = isSafe ? await this.runOnReference(plan, true) : []
+      if (records.some(({ status }) => status !== left.status)) this.stopAtAbort(sql)
+      return toHistory(reference, records)
+    }
+    const plan = { ...whole, steps: [step] }
+    const given = {
+      plan,
+      reference: toHistory(reference, [left]),
+      subject: toHistory(subject, [right]),
+    }
+    const followed = await followChoices(given, { profile, oracles: this.oracles, run })
+    const [record] = followed.reference.records
+    if (!record || !followed.choices || followed.unrepeated) return expected
+    return expected.with(stepIndex, { ...record, stepIndex, isOrderSettled: true })
+  }
+
   /** A streamed file cannot start again, so a helper query must not abort one of its transactions. */
-  private async runOnReference(plan: Plan): Promise<readonly StepRecord[]> {
+  private async runOnReference(plan: Plan, isExperiment = false): Promise<readonly StepRecord[]> {
     const { reference, profile } = this.sides
     const execution = buildExecutionOptions(plan, reference, { ...this.common, profile })
     this.allowedRows ??= execution.allowedRows
@@ -106,15 +162,19 @@ export class BothSides {
     try {
       return await this.reference.run(plan, {
         ...execution,
+        ...(isExperiment && { everyErrorFailsTransaction: false }),
         allowedRows: execution.allowedRows && this.allowedRows,
         mayAskInTransaction: (sql) => !mayFailOnRow(sql),
       })
     } catch (error) {
       if (!(error instanceof LookupAborted)) throw error
-      const query = printInputSql(error.sql)
-      const reason = `${query} fails without its LIMIT, which has aborted a transaction ${LIMITATION}`
-      throw new TargetLost(reference.facts.name, reason)
+      return this.stopAtAbort(error.sql)
     }
+  }
+
+  private stopAtAbort(sql: string): never {
+    const reason = `${printInputSql(sql)} fails without its LIMIT, which has aborted a transaction ${LIMITATION}`
+    throw new TargetLost(this.sides.reference.facts.name, reason)
   }
 
   async reopen(session: string): Promise<void> {
@@ -157,6 +217,12 @@ export function findSplitPoint(steps: readonly Step[], at: number): number {
   for (let step = steps[end]; step?.kind === 'statement' && step.statement.waits; step = steps[end])
     end += 1
   return Math.min(end, steps.length)
+}
+
+function choosesRows(step: Step | undefined): step is Extract<Step, { kind: 'statement' }> {
+  if (step?.kind !== 'statement') return false
+  const { sql, waits } = step.statement
+  return !waits && compareWithoutAsking(sql) !== undefined && changesNothing(sql)
 }
 
 function sumCellLengths(outcomes: readonly Outcome[]): number {

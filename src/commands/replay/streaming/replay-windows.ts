@@ -47,7 +47,7 @@ export async function replayWindows(
 ): Promise<void> {
   const { windowSteps = WINDOW_STEPS, investigation, log, totals } = place
   const settings = { ...investigation.settings, signal: investigation.signal }
-  const run = new LongReplay(await BothSides.open(place.sides, settings), {
+  const run = new LongReplay(await BothSides.open(place.sides, settings, investigation.oracles), {
     ...place,
     sides: { ...place.sides },
   })

@@ -20,6 +20,16 @@ test('a nested LIMIT hides no wrong value', { tags: 'slow' }, async () => {
   await server.run('check', 1, addOne)
 })
 
+test('a streamed file asks the reference in its current state', { tags: 'slow' }, async () => {
+  const page = (name: string) => `SELECT id, bal AS ${name} FROM (FROM acct LIMIT 2) AS page;\n`
+  const text = `${ACCOUNTS}${page('a')}BEGIN;\nUPDATE acct SET bal = -bal;\n${page('b')}COMMIT;\n${page('c')}`
+  const server = await useMisbehavingServer({ text })
+  const choose = rewrite('LIMIT 2', 'ORDER BY id % 3 LIMIT 2')
+  await server.stream(0, { match: /AS page/, act: choose })
+  for (const name of ['b', 'c'])
+    await server.stream(1, { match: new RegExp(`bal AS ${name}`), act: rewrite('bal', 'bal + 1') })
+})
+
 test('a write may choose other rows, but not more', { tags: 'slow' }, async () => {
   const server = await useMisbehavingServer({ text: DELETE })
   await server.replay(0, deleteWith('ORDER BY id % 3 LIMIT 2'))
