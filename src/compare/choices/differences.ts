@@ -1,5 +1,5 @@
 import type { Evidence } from '../../core/history.js'
-import type { Outcome } from '../../core/outcome.js'
+import type { Outcome, Rows } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import { isDataMismatch } from '../../core/severity.js'
 import { parseKey, ROWS_KEY, type StateContents, type TableRows } from '../../core/state.js'
@@ -22,6 +22,8 @@ export interface DataDifference {
   readonly parts: ReadonlyMap<string, string>
   /** Undefined if they were not read. */
   readonly rows?: { readonly expected: TableRows; readonly actual: TableRows }
+  /** For a query: converts another result of the reference to the form of `rows`. */
+  readonly readRows?: (result: Rows) => TableRows
 }
 
 export const WHOLE = 'whole'
@@ -89,7 +91,9 @@ function compareResult(
   const parts = new Map([...compared].filter(([part]) => !isCut || part === ROW_COUNT))
   const lines = expected.rows.map((row) => JSON.stringify(row))
   parts.set(WHOLE, (wrong[0]?.mismatch === 'order' ? lines : lines.sort()).join())
-  return { ...id, ...measure(parts, { expected, actual }) }
+  const readRows = (result: Rows) =>
+    keepColumns({ columns, rows: comparableRows(result, right, profile.types).reference }, isExact)
+  return { ...id, ...measure(parts, { expected, actual }), readRows }
 }
 
 function summarize(outcome: Outcome): string {

@@ -11,7 +11,7 @@ export interface SortKey {
   readonly columns?: readonly number[]
 }
 
-const POSITION = 'row_number() OVER ()'
+export const POSITION = 'row_number() OVER ()'
 
 /** Orders that need no knowledge of the rows. */
 export const BLIND_KEYS: readonly string[] = [

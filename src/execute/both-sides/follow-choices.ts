@@ -4,6 +4,7 @@ import {
   SUCCESS,
 } from '../../compare/choices/differences.js'
 import { listOrderSites } from '../../compare/choices/order-sites.js'
+import { hasUnreachableValue } from '../../compare/choices/reachable-rows.js'
 import { listSubjectKeys } from '../../compare/choices/sort-keys.js'
 import { compareWithoutAsking } from '../../compare/determined/whole-nondeterminism.js'
 import { Excuse } from '../../compare/excuse.js'
@@ -20,9 +21,12 @@ import {
 import { isSuccess } from '../../core/outcome.js'
 import { mapStatements, type Plan, type Step, statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
-import { statement } from '../../core/statement.js'
+import { shortHash } from '../../core/short-hash.js'
+import { type Statement, statement } from '../../core/statement.js'
 import { type Oracle, STATE_ORACLE } from '../../core/verdict.js'
-import { readEffects } from '../../sql/effects.js'
+import { changesNothing, readEffects } from '../../sql/effects.js'
+import { dropOriginal } from '../../sql/original.js'
+import { takeRequiredParameters } from '../../sql/parameters.js'
 import { isRead, statementKind } from '../../sql/statement-kind.js'
 import { applyTextEdits } from '../../sql/text-edits.js'
 import { type Attempt, type Experiments, OrderSearch, type Site } from './order-search.js'
@@ -56,42 +60,64 @@ export async function followChoices(given: Evidence, reference: Reference): Prom
   const oracles = reference.oracles.filter((one) => one.judgeEachStep || one.name === STATE_ORACLE)
   if (!oracles.some((one) => one.judge(evidence, profile).kind === 'mismatch')) return evidence
   const findSites = createSiteFinder(evidence, profile)
-  if (!listDataDifferences(evidence, profile).some((one) => findSites(one).length > 0))
-    return evidence
+  const differences = listDataDifferences(evidence, profile)
+  if (!differences.some((one) => findSites(one).length > 0)) return evidence
 
   const runLightly = (one: Plan) => reference.run(one, oracles)
-  const again = await executeWithRejections(evidence, runLightly)
-  const noise = findNondeterministicResults(plan, { first: evidence.reference, again }, profile)
-  const steady = { ...evidence, unrepeated: noise }
-  const { best, open } = await searchOrders(plan, {
-    start: { keys: new Map(), differences: listDataDifferences(steady, profile) },
-    findSites,
-    experiments: createExperiments(steady, profile, runLightly),
-  })
+  const results = SEARCHED.getOrInsertComputed(plan.steps, () => new Map())
+  const key = hashResults(evidence, differences)
+  const searched =
+    results.get(key) ?? (await searchOrders(evidence, { profile, findSites, run: runLightly }))
+  results.set(key, searched)
+  const { keys, open, noise } = searched
   // A workload declares what may vary in its tables.
   const write = plan.features.length === 0 && open.find((one) => one.writes[0])?.writes.at(-1)
   const unverified = write ? [describeUnverified(write)] : []
   const followed = {
     ...evidence,
-    choices: { reordered: printOrders(evidence, best.keys), unverified },
+    choices: { reordered: printOrders(evidence, keys), unverified },
   }
   const parts = open.map(({ part }) => part)
   return {
     ...followed,
-    ...(best.keys.size > 0 && { reference: await executeWithRejections(followed, reference.run) }),
+    ...(keys.size > 0 && { reference: await executeWithRejections(followed, reference.run) }),
     ...(open.length > 0 && { unrepeated: mergeNondeterministic([noise, ...parts]) }),
   }
 }
 
-interface Search {
-  readonly start: Attempt
-  readonly findSites: (difference: DataDifference) => readonly Site[]
-  readonly experiments: Experiments
+/** Triage runs a case many times, and a search has the same result as long as the subject has. */
+const SEARCHED = new WeakMap<Plan['steps'], Map<string, Awaited<ReturnType<typeof searchOrders>>>>()
+
+function hashResults(
+  { reference, subject, rejected = [] }: Evidence,
+  differences: readonly DataDifference[],
+): string {
+  const data = differences.map(({ id, at, answer = -1, rows }) => [
+    id,
+    rows?.actual.rows ?? subject.records[at]?.outcomes[answer],
+    subject.state.map((one) => one.kind === 'state' && one.objects.get(id)),
+  ])
+  const steps = rejected.map(({ stepIndex }) => stepIndex)
+  const text = JSON.stringify([reference.target.version, steps, data], (_, value) =>
+    typeof value === 'bigint' ? `${value}` : value,
+  )
+  return shortHash(text, 32)
 }
 
-/** Takes the differences in the order of the plan. Returns the closest run, and what it leaves open. */
-async function searchOrders(plan: Plan, { start, findSites, experiments }: Search) {
-  let best = start
+interface Search {
+  readonly profile: Profile
+  readonly findSites: (difference: DataDifference) => readonly Site[]
+  readonly run: (plan: Plan) => Promise<History>
+}
+
+/** Takes the differences in the order of the plan. Returns the keys of the closest run, and what it leaves open. */
+async function searchOrders(evidence: Evidence, { profile, findSites, run }: Search) {
+  const { plan } = evidence
+  const again = await executeWithRejections(evidence, run)
+  const noise = findNondeterministicResults(plan, { first: evidence.reference, again }, profile)
+  const steady = { ...evidence, unrepeated: noise }
+  const experiments = createExperiments(steady, profile, run)
+  let best: Attempt = { keys: new Map(), differences: listDataDifferences(steady, profile) }
   const open = new Map<string, { readonly part: Unrepeated; readonly writes: readonly Site[] }>()
   const listOpen = () => best.differences.flatMap(({ id }) => open.get(id) ?? [])
   const done = new Set<string>()
@@ -117,7 +143,7 @@ async function searchOrders(plan: Plan, { start, findSites, experiments }: Searc
     const writes = sites.filter((one) => !one.isStored && !isRead(getSql(plan, one)))
     if (isOpen) open.set(target.id, { part: describeOpenPart(target, search.seen), writes })
   }
-  return { best, open: listOpen() }
+  return { keys: best.keys, open: listOpen(), noise }
 }
 
 function isComplete({ records }: History): boolean {
@@ -187,6 +213,15 @@ function createExperiments(
     if (!isComplete(reference) || !keys.keys().every(works)) return undefined
     return { keys, differences: listDataDifferences({ ...evidence, reference }, profile) }
   }
+  const askAt = async (stepIndex: number, keys: Attempt['keys'], query: Statement) => {
+    // With its own rule, the query gets no lookups of its valid rows.
+    const asked = { ...query, compare: { rows: 'none', because: 'an experiment' } } as const
+    const { records } = await execute(keys, (plan) => {
+      const start = { ...plan, steps: plan.steps.slice(0, stepIndex + 1) }
+      return runReference(mapStatements(start, (_, at) => at === stepIndex && asked))
+    })
+    return records[stepIndex]?.outcomes[0]
+  }
   // Several differences often have the same sites.
   const attempts = new Map<string, Promise<Attempt | undefined>>()
   const identify = (keys: Attempt['keys']) => [...printOrders(evidence, keys).values()].join(';')
@@ -194,12 +229,22 @@ function createExperiments(
     isUsedUp: () => runsLeft < 0,
     run: (keys) => attempts.getOrInsertComputed(identify(keys), () => attempt(keys)),
     count: async ({ stepIndex, limit }, keys) => {
-      const count = statement(limit?.countSql ?? '')
-      const { records } = await execute(keys, (plan) =>
-        runReference(mapStatements(plan, (_, at) => at === stepIndex && count)),
-      )
-      const [result] = records[stepIndex]?.outcomes ?? []
+      const result = await askAt(stepIndex, keys, statement(limit?.countSql ?? ''))
       return result?.kind === 'rows' ? Number(result.rows[0]?.[0]) : undefined
+    },
+    isUnreachable: async (sites, keys, seen) => {
+      const { at, rows, readRows } = seen[0] as DataDifference
+      const query = statementAt(evidence.plan, at)
+      if (!query || !rows || !readRows || !changesNothing(query.sql)) return false
+      const ask = async (sql: string) => {
+        const params = takeRequiredParameters(sql, dropOriginal(query).params)
+        const delivery = params.length > 0 ? 'extended' : 'simple'
+        const result = await askAt(at, keys, { sql, params, delivery })
+        if (result?.kind === 'rows') return readRows(result).rows
+        return result?.kind === 'error' ? result.message : ''
+      }
+      const valid = seen.flatMap((one) => one.rows?.expected.rows ?? [])
+      return hasUnreachableValue({ sql: query.sql, sites, ask }, rows.actual, valid)
     },
   }
 }

@@ -20,6 +20,12 @@ export interface Experiments {
   readonly run: (keys: Attempt['keys']) => Promise<Attempt | undefined>
   /** The number of rows that a LIMIT chooses from. Undefined if that depends on an outer query. */
   readonly count: (site: Site, keys: Attempt['keys']) => Promise<number | undefined>
+  /** Whether the subject's result has a value that no order at these sites of its query gives. */
+  readonly isUnreachable: (
+    sites: readonly Site[],
+    keys: Attempt['keys'],
+    seen: readonly DataDifference[],
+  ) => Promise<boolean>
   readonly isUsedUp: () => boolean
 }
 
@@ -44,6 +50,8 @@ export class OrderSearch {
   private hasRun = false
   /** Some order changes the difference, even if that order contradicts earlier data. */
   private hasEffect = false
+  /** The sites whose order changes it without contradicting earlier data. */
+  private readonly deciding = new Set<Site>()
 
   /** `best` is the closest run so far. The differences in `open` need not stay as they are. */
   constructor(
@@ -74,7 +82,18 @@ export class OrderSearch {
     if (this.isFound) return 'valid'
     if (!this.hasRun) return 'unasked'
     const hasFixedPart = [...this.target.parts.keys()].some((part) => !this.varies(part))
-    return isRuledOut || (hasFixedPart && !this.reference.isUsedUp()) ? 'wrong' : 'open'
+    if (isRuledOut || (hasFixedPart && !this.reference.isUsedUp())) return 'wrong'
+    return (await this.hasUnreachableValue(sites)) ? 'wrong' : 'open'
+  }
+
+  /** Only the query's own choices may be open. */
+  private async hasUnreachableValue(sites: readonly Site[]): Promise<boolean> {
+    const own = sites.filter((one) => one.stepIndex === this.target.at && one.sortBy)
+    const isSettled = (site: Site): boolean =>
+      own.includes(site) ||
+      (!!site.sortBy && !this.deciding.has(site) && !this.reference.isUsedUp())
+    if (own.length === 0 || !sites.every(isSettled)) return false
+    return this.reference.isUnreachable(own, this.best.keys, this.seen)
   }
 
   /** False if the order changes nothing, or only the columns that are right already. */
@@ -105,6 +124,9 @@ export class OrderSearch {
     const left = attempt.differences.find((one) => one.id === id)
     this.hasEffect ||= left?.parts.get(WHOLE) !== this.target.parts.get(WHOLE)
     if (contradicts && !isStored) return left && { ...left, rows: undefined }
+    const before = this.best.differences.find((one) => one.id === id)
+    if (sites.length === 1 && left?.parts.get(WHOLE) !== before?.parts.get(WHOLE))
+      this.deciding.add(sites[0] as Site)
     if (!isStored && measure(attempt, id) < measure(this.best, id)) this.best = attempt
     if (left) this.seen.push(left)
     else this.isFound = true

@@ -79,6 +79,54 @@ const CHOICES = [
   `${takeJob(1, ' RETURNING id')} ${takeJob(2, ' RETURNING id')} ${takeJob(3, ' RETURNING id')}`,
 ]
 
+test('searches once for the same results', async () => {
+  const { plan } = parseCase(`${createAccounts(40)} ${PAGE}`, 'a.sql')
+  const countRuns = async (order: string) => {
+    const subject = mistakenTarget(two.honest, (text) => text.replace('BY ALL', order))
+    const sides = { reference: two.reference, subject, profile: duckdb }
+    const before = two.scopes
+    const trial = await tryPlan(plan, sides, [differential, state], two.settings)
+    expect(findFirstMismatch(trial)).toBeUndefined()
+    return two.scopes - before
+  }
+  expect(await countRuns('BY i % 7')).toBeGreaterThan(2)
+  expect(await countRuns('BY i % 7')).toBe(2)
+  expect(await countRuns('BY i % 9')).toBeGreaterThan(2)
+})
+
+describe('among many rows', { tags: 'slow' }, () => {
+  const judgeMany = async (sql: string, ...bugs: Change[]) =>
+    (await judge(`${sql};`, [OTHER_ORDER, ...bugs], 130)).verdict
+
+  test.each([
+    'SELECT bal * 2 + 0 AS v FROM (FROM acct LIMIT 3) AS page',
+    'WITH a AS (FROM acct), b AS (FROM a ORDER BY id % 2 LIMIT 5 OFFSET 2) SELECT -bal + 0 AS v FROM b LIMIT 2',
+    'SELECT -bal + 0 AS v FROM (SELECT *, row_number() OVER (PARTITION BY id % 3) AS n FROM acct) WHERE n = 2',
+    'SELECT sum(bal) + 0 AS v FROM (FROM acct WHERE id % 2 = 0 LIMIT 1) GROUP BY id',
+  ])('a value that no row gives is wrong: %s', async (sql) => {
+    expect(await judgeMany(sql, ['+ 0', '+ 1'])).toBe('wrong')
+    expect(await judgeMany(sql)).not.toBe('wrong')
+  })
+
+  test.each([
+    ['wrong', 'sum(bal) * 100'],
+    ['wrong', 'nullif(sum(bal), sum(bal))'],
+    ['open', 'sum(bal) + 100'],
+  ])('a sum is %s as %s', async (expected, wrong) => {
+    const sql = 'SELECT sum(bal) AS total FROM (FROM acct LIMIT 9) AS page'
+    expect(await judgeMany(sql, ['sum(bal)', wrong])).toBe(expected)
+  })
+
+  test.each([
+    'SELECT count(*) FILTER (id % 13 = 3) + 0 AS v FROM (FROM acct LIMIT 8)',
+    'SELECT sum(bal) AS v FROM (FROM acct LIMIT 8) WHERE id % 13 = 3',
+    'SELECT max(id % 13) AS v FROM (FROM acct LIMIT 8)',
+    'SELECT a.bal - b.bal AS v FROM (FROM acct LIMIT 1) a, (FROM acct WHERE id > 50 LIMIT 1) b',
+  ])('a rare combination of rows is not wrong: %s', async (sql) => {
+    expect(await judgeMany(sql)).not.toBe('wrong')
+  })
+})
+
 test.each(CHOICES)('the reference follows a valid choice: %s', async (sql) => {
   expect((await judge(sql, [OTHER_ORDER], 40)).verdict).toBe('verified')
 })
