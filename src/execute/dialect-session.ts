@@ -10,6 +10,7 @@ import { findExtensionSetting } from '../sql/setting.js'
 import { splitStatements } from '../sql/split.js'
 import { controlsTransaction, isCommitOrRollback, statementKind } from '../sql/statement-kind.js'
 import { sendExtensionSetting } from './extension-settings.js'
+import { buildMatchCount, countUpdatedRowsOnce } from './updated-rows.js'
 
 /**
  * How the reference emulates the subject's intentional differences, so that both continue from the
@@ -23,6 +24,8 @@ export interface PostgresEmulation {
   readonly everyErrorFailsTransaction?: boolean
   /** PostgreSQL runs a batch as one implicit transaction, while DuckDB commits each statement separately. */
   readonly batchesAreTransactions?: boolean
+  /** See `countUpdatedRowsOnce`. */
+  readonly countsUpdatedRowsOnce?: boolean
   /** See `sendExtensionSetting`. */
   readonly ignoresExtensionSettings?: boolean
   /** The target runs the translation of an original, whose parts must take effect together or not at all. */
@@ -53,6 +56,7 @@ export class DialectSession {
     if (findExtensionSetting(one.sql) || (how.getsTranslations && isSplitOriginal(one)))
       return false
     if (how.batchesAreTransactions && isBatch(one)) return false
+    if (how.countsUpdatedRowsOnce && buildMatchCount(one)) return false
     if (how.everyErrorFailsTransaction && isSyncedPipeline(one)) return false
     const pausesOnError = conditions.pausesOnError || how.everyErrorFailsTransaction
     return this.session.announce?.(one, { ...conditions, pausesOnError }) ?? false
@@ -67,7 +71,7 @@ export class DialectSession {
     return one.isOriginal ? answerOriginal(one, reply) : reply
   }
 
-  private sendEmulated(
+  private async sendEmulated(
     one: Statement,
     how: PostgresEmulation,
     { send, plainly }: StatementSenders,
@@ -79,7 +83,8 @@ export class DialectSession {
       return sendAsOneTransaction(dropOriginal(one), { send, plainly })
     if (how.getsTranslations && isIdle && isSplitOriginal(one)) return sendAtomically(one, plainly)
     if (how.everyErrorFailsTransaction && isSyncedPipeline(one)) return sendEach(one, send)
-    return send(one)
+    const count = how.countsUpdatedRowsOnce && buildMatchCount(one)
+    return count ? countUpdatedRowsOnce(one, await plainly(count), send) : send(one)
   }
 
   /**

@@ -33,6 +33,7 @@ describe.skipIf(programs.kind === 'none')('PostgreSQL', { tags: 'slow' }, () => 
 UPDATE acct SET bal = $1 WHERE id = (SELECT id FROM acct WHERE bal > 0 LIMIT $2 FOR UPDATE SKIP LOCKED) RETURNING id \\bind 0 1 \\g
 DELETE FROM acct WHERE id IN (SELECT id FROM acct WHERE bal > 0 LIMIT 2);
 COMMIT; SELECT sum(bal) AS total FROM acct; SELECT * FROM acct;`,
+    'UPDATE acct SET bal = v FROM (VALUES (1, 7), (1, 8), (2, 9)) s(k, v) WHERE k = id; SELECT * FROM acct;',
     'SELECT * FROM (SELECT id % 4 AS g, count(*) AS n FROM acct GROUP BY 1 LIMIT 2) AS page;',
   ])('may choose its rows in %s', async (sql) => {
     expect(await useProject().replay(`${ACCOUNTS}${sql}`, 0)).toContain('0 findings')

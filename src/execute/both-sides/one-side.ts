@@ -258,6 +258,7 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
     everyErrorFailsTransaction: dialect?.statusAfterError === 'postgres',
     ignoresExtensionSettings: profile !== undefined && target.facts.duckdb !== undefined,
     getsTranslations: target.facts.address === IN_PROCESS || target.facts.profile === quack.name,
+    countsUpdatedRowsOnce: dialect?.sql === 'postgres' && target.facts.duckdb !== undefined,
     batchesAreTransactions: dialect?.batches === 'transaction',
   }
 }

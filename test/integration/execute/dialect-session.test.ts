@@ -162,3 +162,18 @@ test('a withheld statement does not abort the transaction', async () => {
   expect(await send('SELECT nothing')).toMatch(/, E$/)
   await send('ROLLBACK')
 })
+
+test('an UPDATE counts a row with several matches once, as in PostgreSQL', async () => {
+  const [send, plainly] = [
+    await openSession({ countsUpdatedRowsOnce: true }),
+    await openSession({}),
+  ]
+  const update =
+    'UPDATE u AS x SET b = v FROM (VALUES (1, 7), (1, 8), (2, 9)) s(k, v) WHERE k = x.a'
+  for (const one of [send, plainly])
+    await one('CREATE TABLE u AS FROM (VALUES (1, 0), (2, 0), (3, 0)) v(a, b)')
+  expect(await plainly(update)).toContain('3')
+  expect(await send(update)).toContain('2')
+  expect(await send(`${update} AND v > 7 RETURNING a`)).not.toContain('not-sent')
+  expect(await send(`${update} RETURNING a`)).toContain('not-sent')
+})
