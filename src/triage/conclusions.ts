@@ -316,7 +316,9 @@ export class Conclusions {
     const often = conclusion.status === 'unconfirmed' && this.losses.observeRecurring(difference)
     if (often) return void this.reportUnrepeatable(waiting, often)
     const reducedKey = buildFindingDifferenceKey(conclusion, this.sides)
-    const known = this.options.known.ofFinding(conclusion, reducedKey)
+    // The reruns of a reduction may not read the tables, which the original case has shown to be right.
+    const writes = difference.key.writes && reducedKey.writes
+    const known = this.options.known.ofFinding(conclusion, { ...reducedKey, writes })
     this.options.known.learn(difference.key, known)
     if (known) {
       this.accept(buildKnownOccurrence(known, reducedKey, true), waiting)

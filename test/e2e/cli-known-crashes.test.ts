@@ -68,6 +68,17 @@ test('an entry for any error covers the statements of its case, until known chec
   expect(readFileSync(file, 'utf8')).toBe(current)
 })
 
+test('an entry without lost covers a crash only if its own case crashes', {
+  tags: 'slow',
+}, async () => {
+  const place = newPlace()
+  await replay(place, DUPLICATE, CRASHES, 1)
+  const file = await accept(place)
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/ lost=\S+/, ''))
+  await replay(place, DUPLICATE, CRASHES, 0)
+  await replay(place, 'INSERT INTO acct VALUES (1, 2)', CRASHES, 1)
+})
+
 test('a crash that does not recur counts, although --restart has run', {
   tags: 'slow',
 }, async () => {

@@ -116,7 +116,7 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
   const isOfQuery = !after && !cause && !known.plan.clients && found.stepIndex !== undefined
   if (isOfQuery && mayDependOnEarlierSteps(known.header.known.match, known.plan))
     printStderrLine(
-      `this known difference accepts "${shows ?? 'wrong rows'}" at every ${skeleton}, even if a different bug causes it`,
+      `this known difference accepts "${shows ?? 'wrong rows'}" at every ${skeleton} after writes like its own, even if a different bug causes it`,
     )
   if (skeleton === ANY_STATEMENT && !found.cause)
     printStderrLine(`this known difference accepts "${change ?? shows}" in every statement`)

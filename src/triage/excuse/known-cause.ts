@@ -1,4 +1,5 @@
 import type { Diagnosed } from '../../core/diagnosis.js'
+import { tryPlan } from '../../execute/both-sides/trial.js'
 import { isConclusiveWithoutRerun } from '../../execute/both-sides/unanswered.js'
 import { findSimulatedBug } from '../explain/blame/diagnosis.js'
 import {
@@ -18,6 +19,31 @@ export const knownCause: Explanation = {
     const cause =
       (await retryUntilReachable(task, () => findKnownLiteral(task))) ??
       (await retryUntilReachable(task, () => findKnownDiagnosis(task)))
+    if (cause) task.context.again(cause, task.waiting, true)
+    return cause && { cause }
+  },
+}
+
+/** A race may need several runs, but an entry's crash should not stop the server more often than needed. */
+const OWN_CASE_RUNS = { steps: 1, clients: 10 }
+
+/** An entry that lacks a code or `lost` covers a mismatch only if its own case has the same. */
+export const narrowedKnown: Explanation = {
+  async explain(task) {
+    const { known, sides } = task.context
+    const { key } = task.waiting.difference
+    if (!key.code && key.lost !== 'server') return undefined
+    const { oracles, settings } = task.context.investigation
+    await known.narrow(key, async ({ case: { header, plan } }) => {
+      const runs = Math.max(header.repeat ?? 1, OWN_CASE_RUNS[plan.clients ? 'clients' : 'steps'])
+      const run = () => tryPlan(plan, sides, oracles, { ...settings, onTrial: undefined })
+      for (let left = runs; left > 0; left -= 1) {
+        const { all } = listCaseDifferences(await retryUntilReachable(task, run), sides.profile)
+        if (all.some((own) => own.key.code === key.code && own.key.lost === key.lost)) return true
+      }
+      return false
+    })
+    const cause = known.find(key)
     if (cause) task.context.again(cause, task.waiting, true)
     return cause && { cause }
   },

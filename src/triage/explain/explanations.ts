@@ -3,7 +3,7 @@ import { spendBudget } from '../confirm/budget.js'
 import { locateDelayedCrash } from '../confirm/delayed-crash.js'
 import { investigateMismatch } from '../confirm/investigate.js'
 import { tryOnBaseline } from '../excuse/baseline.js'
-import { knownCause } from '../excuse/known-cause.js'
+import { knownCause, narrowedKnown } from '../excuse/known-cause.js'
 import { buildUnreduced } from '../group/unreduced.js'
 import { concurrentClients } from './concurrent-clients.js'
 import { earlierWrite } from './earlier-write.js'
@@ -67,6 +67,7 @@ const alsoInBaseline: Explanation = {
 /** Every stage of triage tries these in order. The order affects finding ids. */
 export const EXPLANATIONS: readonly Explanation[] = [
   regression,
+  narrowedKnown,
   delayedCrash,
   concurrentClients,
   ownSteps,

@@ -112,7 +112,7 @@ function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
 function buildMatchKeyFields({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
   const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: readAs })
-  const { oracle: _, kind, missing, operations, suspects, programs, ...fields } = sighting
+  const { oracle: _, kind, missing, operations, suspects, programs, writes, ...fields } = sighting
   return fields
 }
 

@@ -59,6 +59,20 @@ test('a known SET without effect covers its own setting, and no other', {
   expect(await run(other, subject, known)).toHaveLength(1)
 })
 
+test('an entry for a misread table covers no wrong write behind its query', {
+  tags: 'slow',
+}, async () => {
+  const table = 'CREATE TABLE t (a INT);\nINSERT INTO t VALUES (4242);\n'
+  const [read, update] = ['SELECT a FROM t;\n', 'UPDATE t SET a = a + 1;\n']
+  const types = 'types="INTEGER" shows="INTEGER: another number"'
+  const entry = accepted(`kind=value skeleton="SELECT i1 FROM i2" ${types}`)
+  const known = [{ ...entry, case: parseCase(table + read, 'a.sql') }]
+  const misreads = mistakenTarget(two.honest, (sql) => sql.replace('SELECT a', 'SELECT a + 7 AS a'))
+  expect(await run(table + update + read, misreads, known)).toEqual([])
+  const miswrites = mistakenTarget(two.honest, (sql) => sql.replace('a + 1', 'a + 7'))
+  expect(await run(table + update + read, miswrites, known)).toHaveLength(1)
+})
+
 const misread = (wrong: Readonly<Record<string, string>>) =>
   lyingTarget(
     two.honest,
@@ -109,7 +123,8 @@ test.each([
   ['kind=crash skeleton="" shows="x" running=""', OUTAGE, false],
   ['kind=crash skeleton="" shows="x"', OUTAGE, true],
   ['kind=crash skeleton="" shows="x"', { ...OUTAGE, ...ELSEWHERE }, false],
-  ['kind=value skeleton="" shows="x"', VALUE, true],
+  ['kind=value skeleton="" shows="x"', VALUE, false],
+  ['kind=value skeleton="" shows="x (wrong-value)"', VALUE, true],
   ['kind=value skeleton="" shows="x"', { ...VALUE, ...ELSEWHERE }, false],
 ])('an entry of concurrent clients, %s, covers %j: %s', (match, key, isCovered) => {
   expect(coversClients(match, key)).toBe(isCovered)

@@ -10,9 +10,9 @@ import { suggestDiagnosis } from '../../explain/symptoms.js'
 import type { Finding } from '../../group/finding.js'
 import type { DifferenceKey } from '../../group/identity/difference-key.js'
 import { WriteKind } from '../../group/identity/write-kind.js'
-import { coversLoss } from './covers.js'
+import { coversDifference, coversLoss } from './covers.js'
 import { expandSpellings, findAfterStep, type KnownCase } from './known-case.js'
-import { coversByEntry, hashExactCase, showsIgnored } from './own-case.js'
+import { coversByEntry, hashExactCase, needsReplay, showsIgnored } from './own-case.js'
 
 export interface StatementsNotSent {
   readonly known: KnownCase
@@ -35,6 +35,8 @@ export class KnownDifferences {
    * undefined if there was none or the results conflict.
    */
   private readonly learned = new Map<string, KnownCase | undefined>()
+  /** Whether the case of an entry has shown a code or a crash that its match line lacks. */
+  private readonly replayed = new Map<string, boolean>()
   private readonly all: readonly KnownCase[]
   private readonly withDiagnosis: readonly KnownCase[]
   private readonly skippedBySkeleton: ReadonlyMap<string, KnownCase>
@@ -96,12 +98,35 @@ export class KnownDifferences {
   }
 
   find(key: DifferenceKey): KnownCase | undefined {
-    const isCovering = (one: KnownCase) => !one.known.match.exact && coversByEntry(one, key)
+    const isCovering = (one: KnownCase) => !one.known.match.exact && this.covers(one, key)
     return (
       this.all.find(isCovering) ??
       this.others.find(isCovering) ??
       this.learned.get(serializeKey(key))
     )
+  }
+
+  private covers(one: KnownCase, key: DifferenceKey): boolean {
+    return coversByEntry(one, key) && this.isShown(one, key)
+  }
+
+  private isShown(one: KnownCase, key: DifferenceKey): boolean {
+    return !needsReplay(one, key) || this.replayed.get(`${one.name} ${key.code}`) === true
+  }
+
+  /**
+   * Narrows the entries that may cover a key but lack its code or its `lost`. `shows` replays the case of one.
+   */
+  async narrow(key: DifferenceKey, shows: (one: KnownCase) => Promise<boolean>): Promise<void> {
+    const [verb = ''] = key.skeleton.split(' ', 1)
+    for (const one of this.all) {
+      const [name, { match }] = [`${one.name} ${key.code}`, one.known]
+      // Reduction may still change the statement, but not its kind.
+      const isAlike = match.skeleton === ANY_STATEMENT || match.skeleton.startsWith(verb)
+      const anywhere = { ...match, skeleton: ANY_STATEMENT, types: undefined }
+      if (isAlike && needsReplay(one, key) && coversDifference(anywhere, key))
+        this.replayed.set(name, this.replayed.get(name) ?? (await shows(one)))
+    }
   }
 
   /**
@@ -119,11 +144,11 @@ export class KnownDifferences {
       this.all.find((one) => {
         const { exact, skeleton: shape } = one.known.match
         if (exact)
-          return coversByEntry(one, key) && exact === hashExactCase(finding.case.plan, mismatch)
+          return this.covers(one, key) && exact === hashExactCase(finding.case.plan, mismatch)
         // A match for any statement has had its turn.
         if (shape === ANY_STATEMENT || one.case.header.finding !== id) return false
         const match = { ...one.known.match, skeleton: key.skeleton, types: undefined }
-        return coversByEntry({ ...one, known: { ...one.known, match } }, key)
+        return this.covers({ ...one, known: { ...one.known, match } }, key)
       })
     )
   }
@@ -131,7 +156,7 @@ export class KnownDifferences {
   /** The same results can come with a closed connection or with a crash. */
   withAnswers(answers: string | undefined, key: DifferenceKey): KnownCase | undefined {
     const one = this.byResultsId.get(answers ?? '')
-    return one && coversLoss(one.known.match, key) ? one : undefined
+    return one && coversLoss(one.known.match, key) && this.isShown(one, key) ? one : undefined
   }
 
   /** Whether a mismatch might match a known difference once its statement is reduced. */
@@ -216,6 +241,15 @@ function coversEveryResult({ known: { match } }: KnownCase): boolean {
 
 function serializeKey(key: DifferenceKey): string {
   const { oracle, kind, skeleton: shape, types, shows, format, limit, missing } = key
-  const rest = [key.edge, key.effect, key.suspects, key.code, key.lost, key.running, key.programs]
+  const rest = [
+    key.edge,
+    key.effect,
+    key.suspects,
+    key.code,
+    key.lost,
+    key.running,
+    key.programs,
+    key.writes,
+  ]
   return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing, ...rest])
 }

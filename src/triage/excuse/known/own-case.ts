@@ -1,4 +1,5 @@
 /** Limits a known difference to what its own case shows, where its match line alone would cover other bugs. */
+
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import type { KnownMatch } from '../../../core/known.js'
 import { type Plan, statementsOf } from '../../../core/plan.js'
@@ -11,17 +12,28 @@ import { skeleton } from '../../../sql/skeleton.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { type DifferenceKey, listPrograms } from '../../group/identity/difference-key.js'
 import { coversDifference } from './covers.js'
+import { hasWrites } from './earlier-writes.js'
 import type { KnownCase } from './known-case.js'
 
 export function coversByEntry(entry: KnownCase, key: DifferenceKey): boolean {
   const { match } = entry.known
   const { plan } = entry.case
   if (!coversDifference(match, key)) return false
+  if (match.skeleton !== ANY_STATEMENT && !hasWrites(plan.steps, key.writes)) return false
   if (needsOwnStatement(match, key))
     return statementsOf(plan).some(({ sql }) => skeleton(sql) === key.skeleton)
   // Neither an outage nor a symptom without its code says what the clients did.
   const isVague = key.oracle === OUTAGE_ORACLE || (key.code && match.shows === key.shows)
   return !isVague || !plan.clients || listPrograms(plan).some((one) => key.programs?.includes(one))
+}
+
+/** Whether only a replay of the entry's case can show that it has this key's code, or crashes the server too. */
+export function needsReplay(
+  { known: { match }, case: { plan } }: KnownCase,
+  key: DifferenceKey,
+): boolean {
+  if (key.code) return plan.clients !== undefined && match.shows === key.shows
+  return key.lost === 'server' && !match.lost && /connection-lost/.test(match.shows ?? '')
 }
 
 /** Without `lost`, a line for any statement shows neither a crash of the server nor a class of error. */

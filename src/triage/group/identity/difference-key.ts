@@ -10,6 +10,7 @@ import { printReplacement, SYMPTOMS } from '../../../core/symptom-text.js'
 import { formatOf, type ValueFormat } from '../../../core/value-format.js'
 import type { Mismatch, MismatchKind } from '../../../core/verdict.js'
 import { skeleton } from '../../../sql/skeleton.js'
+import { findEarlierWrites } from '../../excuse/known/earlier-writes.js'
 import { findEdge } from '../../excuse/known/edge-value.js'
 import { describeVersionChange, findNewError } from './change-text.js'
 import {
@@ -60,6 +61,8 @@ export interface DifferenceKey {
   readonly effect?: DataEffect
   /** For wrong data in a table, what may have written it. It keeps bugs with one symptom apart until triage knows. */
   readonly suspects?: string
+  /** For wrong rows at a statement, the forms of the earlier writes that may have caused them. */
+  readonly writes?: readonly string[]
   readonly lost?: LossExtent
   /** For an outage, the kinds of statement that were in flight. */
   readonly running?: readonly string[]
@@ -110,6 +113,7 @@ export function buildDifferenceKey(
     ...(concurrent && { programs: listPrograms(concurrent.plan) }),
     ...(concurrent &&
       isOutage(mismatch) && { running: listKindsInFlight(concurrent.clients.flat()) }),
+    ...findEarlierWrites(mismatch, evidence),
     ...findEdge(mismatch, evidence, types),
     missing: findMissingObject(mismatch, evidence),
     ...(mismatch.stepIndex === undefined
