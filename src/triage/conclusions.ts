@@ -318,7 +318,10 @@ export class Conclusions {
     const reducedKey = buildFindingDifferenceKey(conclusion, this.sides)
     // The reruns of a reduction may not read the tables, which the original case has shown to be right.
     const writes = difference.key.writes && reducedKey.writes
-    const known = this.options.known.ofFinding(conclusion, { ...reducedKey, writes })
+    const known =
+      this.options.known.ofFinding(conclusion, { ...reducedKey, writes }) ??
+      // Reduction may have shown that the writes which the entry lacks don't matter.
+      (difference.key.writes && this.options.known.find({ ...difference.key, writes }))
     this.options.known.learn(difference.key, known)
     if (known) {
       this.accept(buildKnownOccurrence(known, reducedKey, true), waiting)

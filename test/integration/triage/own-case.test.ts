@@ -129,3 +129,15 @@ test.each([
 ])('an entry of concurrent clients, %s, covers %j: %s', (match, key, isCovered) => {
   expect(coversClients(match, key)).toBe(isCovered)
 })
+
+test('an entry without a code covers only the codes that a replay of its case shows', async () => {
+  const entry = accepted('kind=value skeleton="" shows="x"')
+  const plan = { ...entry.case.plan, clients: [{ program: 'burst-writer' }] as never }
+  const known = new KnownDifferences([{ ...entry, case: { ...entry.case, plan } }])
+  const seen = { ...VALUE, skeleton: '', types: [], symptom: {}, shows: 'x' }
+  for (const code of ['wrong-value', 'missing-result-set']) {
+    const key = { ...seen, code, programs: ['burst-writer'] }
+    await known.narrow(key, async () => code === 'wrong-value')
+    expect(known.find(key) !== undefined).toBe(code === 'wrong-value')
+  }
+})
