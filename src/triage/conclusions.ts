@@ -318,8 +318,10 @@ export class Conclusions {
     const reducedKey = buildFindingDifferenceKey(conclusion, this.sides)
     // The reruns of a reduction may not read the tables, which the original case has shown to be right.
     const writes = difference.key.writes && reducedKey.writes
+    // An excerpt of concurrent clients does not name their programs.
+    const { programs = difference.key.programs } = reducedKey
     const known =
-      this.options.known.ofFinding(conclusion, { ...reducedKey, writes }) ??
+      this.options.known.ofFinding(conclusion, { ...reducedKey, writes, programs }) ??
       // Reduction may have shown that the writes which the entry lacks don't matter.
       (difference.key.writes && this.options.known.find({ ...difference.key, writes }))
     this.options.known.learn(difference.key, known)

@@ -136,7 +136,7 @@ test('an entry without a code covers only the codes that a replay of its case sh
   const known = new KnownDifferences([{ ...entry, case: { ...entry.case, plan } }])
   const seen = { ...VALUE, skeleton: '', types: [], symptom: {}, shows: 'x' }
   for (const code of ['wrong-value', 'missing-result-set']) {
-    const key = { ...seen, code, programs: ['burst-writer'] }
+    const key = { ...seen, code, programs: ['burst-writer'] } as unknown as DifferenceKey
     await known.narrow(key, async () => code === 'wrong-value')
     expect(known.find(key) !== undefined).toBe(code === 'wrong-value')
   }

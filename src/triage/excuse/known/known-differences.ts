@@ -122,7 +122,8 @@ export class KnownDifferences {
     for (const one of this.all) {
       const [name, { match }] = [`${one.name} ${key.code}`, one.known]
       // Reduction may still change the statement, but not its kind.
-      const isAlike = match.skeleton === ANY_STATEMENT || match.skeleton.startsWith(verb)
+      const isAlike =
+        key.code || match.skeleton === ANY_STATEMENT || match.skeleton.startsWith(verb)
       const anywhere = { ...match, skeleton: ANY_STATEMENT, types: undefined }
       if (isAlike && needsReplay(one, key) && coversDifference(anywhere, key))
         this.replayed.set(name, this.replayed.get(name) ?? (await shows(one)))
