@@ -2,10 +2,11 @@ import {
   type DataDifference,
   listDataDifferences,
   SUCCESS,
+  WHOLE,
 } from '../../compare/choices/differences.js'
 import { listOrderSites } from '../../compare/choices/order-sites.js'
 import { hasUnreachableValue } from '../../compare/choices/reachable-rows.js'
-import { listSubjectKeys } from '../../compare/choices/sort-keys.js'
+import { BLIND_KEYS, listSubjectKeys } from '../../compare/choices/sort-keys.js'
 import { compareWithoutAsking } from '../../compare/determined/whole-nondeterminism.js'
 import { Excuse } from '../../compare/excuse.js'
 import { PAIRING, ROW_COUNT } from '../../compare/table-columns.js'
@@ -121,6 +122,14 @@ async function searchOrders(evidence: Evidence, { profile, findSites, run }: Sea
   const open = new Map<string, { readonly part: Unrepeated; readonly writes: readonly Site[] }>()
   const listOpen = () => best.differences.flatMap(({ id }) => open.get(id) ?? [])
   const done = new Set<string>()
+  // A workload avoids statements that depend on a rare row, so a few runs show whether any order matters.
+  const blind = plan.features.length > 0 ? await sortAllBlindly(best, findSites, experiments) : []
+  const isFixed = ({ id, parts }: DataDifference): boolean =>
+    blind.length > 0 &&
+    blind.every(
+      (one) =>
+        one?.differences.find((same) => same.id === id)?.parts.get(WHOLE) === parts.get(WHOLE),
+    )
   const findNext = () => best.differences.find(({ id }) => !done.has(id))
   for (let target = findNext(); target; target = findNext()) {
     done.add(target.id)
@@ -128,7 +137,10 @@ async function searchOrders(evidence: Evidence, { profile, findSites, run }: Sea
     if (sites.length === 0) continue
     const search = new OrderSearch(best, target, experiments, open)
     const query = target.answer === undefined ? undefined : statementAt(plan, target.at)?.sql
-    const conclusion = await search.conclude(sites, listSubjectKeys(target, query))
+    const conclusion =
+      sites.some((one) => one.sortBy) && isFixed(target)
+        ? 'wrong'
+        : await search.conclude(sites, listSubjectKeys(target, query))
     best = search.best
     if (!best.differences.some(({ id }) => id === target?.id)) continue
     const isOpen =
@@ -144,6 +156,16 @@ async function searchOrders(evidence: Evidence, { profile, findSites, run }: Sea
     if (isOpen) open.set(target.id, { part: describeOpenPart(target, search.seen), writes })
   }
   return { keys: best.keys, open: listOpen(), noise }
+}
+
+/** Runs the reference once for each blind order, with that order at every site that a difference has. */
+async function sortAllBlindly(
+  { differences }: Attempt,
+  findSites: Search['findSites'],
+  { run }: Experiments,
+): Promise<readonly (Attempt | undefined)[]> {
+  const sites = differences.flatMap((one) => findSites(one)).filter((one) => one.sortBy)
+  return Array.fromAsync(BLIND_KEYS, (key) => run(new Map(sites.map((site) => [site, key]))))
 }
 
 function isComplete({ records }: History): boolean {
