@@ -20,14 +20,14 @@ const ARCHIVE = "CREATE SEQUENCE s; CREATE TABLE arch (n INT DEFAULT nextval('s'
 /** The subject stores the accounts in an order that no blind key gives. */
 const OTHER_ORDER: Change = ['r(i) ORDER BY ALL', 'r(i) ORDER BY (i * 7 + 5) % 13, i']
 
-async function judge(sql: string, changes: readonly Change[], count = 5) {
+async function judge(sql: string, changes: readonly Change[], count = 5, features: string[] = []) {
   const subject = mistakenTarget(two.honest, (text) =>
     changes.reduce((changed, [from, to]) => changed.replace(from, to), text),
   )
   const { plan } = parseCase(`${createAccounts(count)} ${sql}`, 'a.sql')
   const sides = { reference: two.reference, subject, profile: duckdb }
   const before = two.scopes
-  const trial = await tryPlan(plan, sides, [differential, state], two.settings)
+  const trial = await tryPlan({ ...plan, features }, sides, [differential, state], two.settings)
   const outcomes = trial.evidence.subject.records.flatMap((one) => one.outcomes)
   expect(outcomes.filter(({ kind }) => kind === 'error')).toEqual([])
   const gaps = trial.verdicts.flatMap(({ verdict }) => listGaps(verdict))
@@ -64,6 +64,17 @@ test.each([
   const addOne: Change = [/^(SELECT [^F]*?|SELECT \(.*\))( AS bal| FROM)/, '$1 + 1$2']
   const named: Change = ['bal + 1 FROM', 'bal + 1 AS bal FROM']
   expect((await judge(`${sql};`, [addOne, named])).verdict).toBe('wrong')
+})
+
+test('a generated case is searched only as long as the order has an effect', async () => {
+  const fixed = 'UPDATE acct SET bal = 7 WHERE id = (SELECT id FROM acct WHERE id = 2 LIMIT 1);'
+  const [sql, wrong]: [string, Change] = [`${fixed} ${fixed} ${READ}`, ['bal = 7', 'bal = 8']]
+  const [generated, own] = [await judge(sql, [wrong], 5, ['update']), await judge(sql, [wrong])]
+  expect([generated.verdict, own.verdict]).toEqual(['wrong', 'wrong'])
+  expect(generated.runs).toBeLessThan(own.runs / 2)
+  expect((await judge(`${DELETE_TWO} ${READ}`, [OTHER_ORDER], 5, ['delete'])).verdict).toBe(
+    'verified',
+  )
 })
 
 test('a wrong number of rows is found', async () => {
