@@ -191,5 +191,18 @@ if (found.kind === 'none') {
       await send(stale, 'SELECT pg_wal_replay_resume()')
       expect(await answer).toBe('SELECT [1], I')
     })
+
+    test('the read of a concurrent client waits for a standby too', async () => {
+      const [writer, standby] = (await sessionsIn(plain, 'leader', 1)) as [Session, Session]
+      const made = await caughtUp.attempt?.(1, { schema: `goldeneye_cluster_${scopes}` }, () => {})
+      if (made?.kind !== 'open') throw new Error('the standby has refused the login')
+      onTestFinished(() => made.session.close())
+      await send(standby, 'SELECT pg_wal_replay_pause()')
+      await send(writer, 'CREATE TABLE t AS SELECT 1 AS a')
+      const answer = send(made.session, 'SELECT count(*) FROM t')
+      expect(lineOf(await send(standby, 'SELECT 1'))).toBe('SELECT [1], I')
+      await send(standby, 'SELECT pg_wal_replay_resume()')
+      expect(lineOf(await answer)).toBe('SELECT [1], I')
+    })
   })
 }

@@ -342,8 +342,7 @@ export class PgTarget implements Target {
         }),
       rejections: this.options.cluster?.rejections,
       onReset: (reset) => node.runConnectHook(reset),
-      // A bare session does not wait for lagging nodes, because it measures the endpoint's latency.
-      catchUp: isBare ? undefined : this.options.catchUp,
+      catchUp: this.options.catchUp,
     })
     open.sessions.add(session)
     return session
