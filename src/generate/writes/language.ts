@@ -73,6 +73,8 @@ const SHARED_VALUES: Readonly<Record<string, Partial<ScalarType>>> = {
   // DuckDB 1.5.6 sorts -0.0 as 0.0, and an UPDATE to 0.0 leaves it unchanged.
   FLOAT: without('FLOAT', '-0.0'),
   DOUBLE: without('DOUBLE', '-0.0'),
+  // Nor does an UPDATE replace this with '1 month', which is equal to it.
+  INTERVAL: without('INTERVAL', '30 days'),
   // PostgreSQL uses a different escape syntax for multiple bytes.
   BLOB: { edges: ['', 'abc', "quote'"], ordinary: (dice) => dice.pick(ONE_BYTE) },
 }
