@@ -21,7 +21,8 @@ function findRenamedFailure(
   const { section, name, failure } = result
   if (!failure || expectations.has(formatCheckId(result))) return undefined
   const other = `other:${failure.mismatch.code}`
-  const names = name === other ? OUTCOME_CHECKS : OUTCOME_CHECKS.includes(name) ? [other] : []
+  const usual = [...OUTCOME_CHECKS, 'error-class']
+  const names = name === other ? usual : usual.includes(name) ? [other] : []
   return names
     .map((one) => expectations.get(formatCheckId({ section, name: one })))
     .find((one) => one?.symptoms !== undefined)
@@ -71,4 +72,16 @@ export function wasCutAtHarmlessFault(expectations: Expectations, results: Check
     const isNew = ids.some((one) => results.has(one)) && !ids.some((one) => expectations.has(one))
     return isNew && expectations.get(id)?.status === 'fail'
   })
+}
+
+/** Whether the recorded response to a step had a violation that left its outcome unread. */
+export function wasUnread(stepIndex: number, expectations: Expectations): boolean {
+  const section = `step ${stepIndex + 1}`
+  const find = (part: string, name: string) =>
+    expectations.get(formatCheckId({ section: part, name }))
+  return (
+    find(section, 'protocol')?.status === 'fail' &&
+    !find(section, 'outcome') &&
+    !find(`${section}.1`, 'outcome')
+  )
 }

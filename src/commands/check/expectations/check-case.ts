@@ -5,7 +5,7 @@ import { type CaseVerdict, compareEveryRun } from './compare-run.js'
 import { confirmChanges, type Verdicts } from './confirm-changes.js'
 import type { ExpectedCase } from './expected-case.js'
 import { dropSharedVariants, markDisturbedSteps } from './experiments.js'
-import { markExposed, markRemainingBug } from './masked-failures.js'
+import { markCutOff, markExposed, markRemainingBug } from './masked-failures.js'
 import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import { addUnrecorded, isUnrecorded } from './unrecorded.js'
@@ -76,7 +76,8 @@ async function explain(
   expected: ExpectedCase,
   context: CheckContext,
 ): Promise<CaseVerdict> {
-  const exposed = await markRemainingBug(markExposed(compared, expected.masked), expected, context)
+  const reached = markCutOff(compared, expected)
+  const exposed = await markRemainingBug(markExposed(reached, expected), expected, context)
   const own = await dropSharedVariants(exposed, expected, context)
   const moved = own.changes.some(isRegression) && (await context.openNewVersion?.())
   const current = moved ? await judgeOnNewVersion(own, expected, moved) : own

@@ -7,6 +7,7 @@ import { executeOnTarget } from '../../../execute/both-sides/one-side.js'
 import { judgeWithOracles } from '../../../execute/both-sides/trial.js'
 import { rerun } from '../../../triage/confirm/reruns.js'
 import { splitIntoSimpleQueries } from '../../../triage/reduce/plans/delivery.js'
+import { wasUnread } from './broken-responses.js'
 import { formatCheckId, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
@@ -95,11 +96,17 @@ function avoid(step: Step): readonly Step[] {
 /**
  * After the fix of a masking statement, a later failure is exposed if the recording without that
  * statement had it. Any other one is a regression. A suite without that recording keeps its verdict.
+ * An unread response needs no fix for that: its unseen rest decides whether the session goes on.
  */
-export function markExposed(verdict: CaseVerdict, masked: MaskedFailures | undefined): CaseVerdict {
+export function markExposed(
+  verdict: CaseVerdict,
+  { masked, expectations }: FixedCase,
+): CaseVerdict {
   if (!masked) return verdict
   const fixed = listFixedSteps(verdict)
-  const fixedAt = masked.steps.map((number) => number - 1).find((at) => fixed.has(at))
+  const fixedAt = masked.steps
+    .map((number) => number - 1)
+    .find((at) => fixed.has(at) || wasUnread(at, expectations))
   const wasRecorded = (change: Change): boolean => {
     const id = formatCheckId(change)
     const [recorded, { result }] = [masked.expectations.get(id), change]
@@ -119,6 +126,25 @@ export function markExposed(verdict: CaseVerdict, masked: MaskedFailures | undef
       }
     // A statement that fails less severely than before is no worse.
     return one.isBehindFix && !fixed.has(locate(one)) ? { ...one, kind: 'regression' } : one
+  }
+  return { ...verdict, changes: verdict.changes.map(mark) }
+}
+
+/** A check that did not execute is flaky if its session has ended at a response that the recording could not read either. */
+export function markCutOff(verdict: CaseVerdict, { expectations }: FixedCase): CaseVerdict {
+  const { records } = verdict.run.trial.evidence.subject
+  const mark = (one: Change): Change => {
+    if (!isRegression(one) || one.result) return one
+    const last = records.findLast(
+      ({ session, stepIndex, outcomes }) =>
+        session === records[locate(one)]?.session &&
+        stepIndex <= locate(one) &&
+        !outcomes.every((it) => it.kind === 'unknown' && it.isSent === false),
+    )
+    const hasEnded = last?.outcomes.at(-1)?.kind === 'violation' && last.status === undefined
+    if (!hasEnded || !wasUnread(last.stepIndex, expectations)) return one
+    const evidence = `the recorded violation at step ${last.stepIndex + 1} has ended its session`
+    return { ...one, kind: 'flaky', evidence }
   }
   return { ...verdict, changes: verdict.changes.map(mark) }
 }

@@ -206,3 +206,43 @@ describe('the fix of one of two bugs in a table', () => {
     expect(changes).toContain('regression step 4 value:1')
   })
 })
+
+describe('a response that cannot be read', () => {
+  const { plan } = parseCase(
+    'CREATE TABLE t (i INTEGER); BEGIN; INSERT INTO t VALUES (100); SELECT 200 AS n; SELECT 300 AS n; ROLLBACK;',
+    'case',
+  )
+  const garbled: Outcome = { kind: 'violation', what: 'garbage', hex: '00' }
+  /** It garbles the response to the INSERT, which may end the session, and has an old bug behind it. */
+  function garbling(endsSession: boolean, inner = two.honest): Target {
+    const server = replacing('200', 'SELECT 201 AS n', always, inner)
+    const open: Target['open'] = async (...where) => {
+      const session = await server.open(...where)
+      let isEnded = false
+      const send: typeof session.send = async (sent, limits) => {
+        if (isEnded) return { outcomes: [{ ...LOST, isSent: false }], status: undefined }
+        const reply = await session.send(sent, limits)
+        if (!sent.sql.includes('(100)')) return reply
+        isEnded = endsSession
+        return { outcomes: [garbled], status: isEnded ? undefined : reply.status }
+      }
+      return { ...session, send }
+    }
+    return { ...server, open }
+  }
+
+  test.each([true, false])(
+    'may end its session or not, if that was recorded as %s',
+    async (ends) => {
+      const { fails, changes } = await recordAndCheck(two, plan, [garbling(ends), garbling(!ends)])
+      expect(changes).not.toEqual([])
+      expect(fails, changes.join()).toBe(false)
+    },
+  )
+
+  test('does not excuse a new bug behind it', async () => {
+    const now = garbling(false, replacing('300', 'SELECT 301 AS n'))
+    const { changes } = await recordAndCheck(two, plan, [garbling(true), now])
+    expect(changes).toContain('regression step 5 value:1')
+  })
+})
