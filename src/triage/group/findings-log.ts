@@ -108,10 +108,15 @@ export class FindingsLog implements FindingsRecord {
     // Log the original mismatch too, because reduction may change its type, for example from DATE
     // to TIMESTAMP.
     if (difference.key.kind === 'value' && finding.status === 'confirmed')
-      this.again(finding.id, { trial, difference, from })
+      this.logSeen(finding.id, { trial, difference, from })
   }
 
-  again(id: string, { difference, trial, from, isConsequence }: SeenDifference): void {
+  /** A subclass counts these calls, so a finding's own mismatch is logged without one. */
+  again(id: string, seen: SeenDifference): void {
+    this.logSeen(id, seen)
+  }
+
+  private logSeen(id: string, { difference, trial, from, isConsequence }: SeenDifference): void {
     const { workload, index } = from
     const { key, mismatch } = difference
     // A systematic mismatch can be recognized again without its results.
