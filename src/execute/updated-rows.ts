@@ -9,8 +9,7 @@ import { listStatementKinds } from '../sql/statement-kind.js'
 /** For an UPDATE with FROM: a query for the number of rows that have a match, and for the most matches of a row. */
 export function buildMatchCount(update: Statement): Statement | undefined {
   const { sql, params } = dropOriginal(update)
-  if (!/\bUPDATE\b.*\bFROM\b/is.test(sql) || listStatementKinds(sql).join() !== 'UPDATE')
-    return undefined
+  if (listStatementKinds(sql).join() !== 'UPDATE') return undefined
   const tokens = placedTokens(sql).filter(({ depth, text }) => depth === 0 && text !== ';')
   const [verb, set, from, returning] = ['UPDATE', 'SET', 'FROM', 'RETURNING'].map((wanted) =>
     tokens.find(({ word }, at) => word === wanted && tokens[at - 1]?.word !== 'DISTINCT'),
