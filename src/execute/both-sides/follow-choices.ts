@@ -122,7 +122,7 @@ async function searchOrders(evidence: Evidence, { profile, findSites, run }: Sea
   const open = new Map<string, { readonly part: Unrepeated; readonly writes: readonly Site[] }>()
   const listOpen = () => best.differences.flatMap(({ id }) => open.get(id) ?? [])
   const done = new Set<string>()
-  // A workload avoids statements that depend on a rare row, so a few runs show whether any order matters.
+  // In a generated case, a difference is wrong if reversing and shuffling the rows leave it unchanged.
   const blind = plan.features.length > 0 ? await sortAllBlindly(best, findSites, experiments) : []
   const isFixed = ({ id, parts }: DataDifference): boolean =>
     blind.length > 0 &&

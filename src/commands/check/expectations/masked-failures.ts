@@ -96,7 +96,7 @@ function avoid(step: Step): readonly Step[] {
 /**
  * After the fix of a masking statement, a later failure is exposed if the recording without that
  * statement had it. Any other one is a regression. A suite without that recording keeps its verdict.
- * An unread response needs no fix for that: its unseen rest decides whether the session goes on.
+ * The same holds after an unreadable response, even without a fix, because the session may or may not survive it.
  */
 export function markExposed(
   verdict: CaseVerdict,

@@ -213,7 +213,7 @@ describe('a response that cannot be read', () => {
     'case',
   )
   const garbled: Outcome = { kind: 'violation', what: 'garbage', hex: '00' }
-  /** It garbles the response to the INSERT, which may end the session, and has an old bug behind it. */
+  /** It garbles the response to the INSERT, which may end the session, and has an old bug in the next step. */
   function garbling(endsSession: boolean, inner = two.honest): Target {
     const server = replacing('200', 'SELECT 201 AS n', always, inner)
     const open: Target['open'] = async (...where) => {
@@ -240,7 +240,7 @@ describe('a response that cannot be read', () => {
     },
   )
 
-  test('does not excuse a new bug behind it', async () => {
+  test('does not excuse a new bug after it', async () => {
     const now = garbling(false, replacing('300', 'SELECT 301 AS n'))
     const { changes } = await recordAndCheck(two, plan, [garbling(true), now])
     expect(changes).toContain('regression step 5 value:1')
