@@ -17,6 +17,11 @@ export class ClosingLine implements Reporter {
     this.forbidsSkips = Boolean(process.env.CI || process.env.NO_SKIPS) && !config.testNamePattern
   }
 
+  /** The default reporter gives the reason only at the end, which may be an hour away. */
+  onTestCaseResult(test: TestCase): void {
+    if (test.result().state === 'failed') process.stdout.write(`${describeFailure(test)}\n`)
+  }
+
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
     const tests = modules.flatMap((module) => [...module.children.allTests()])
     const withState = (state: string) => tests.filter((test) => test.result().state === state)
