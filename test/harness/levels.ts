@@ -37,6 +37,7 @@ const ESSENTIAL_FILES = {
     'test/integration/commands/check/expectations/false-alarms.test.ts',
     'test/integration/commands/check/expectations/predicted-damage.test.ts',
     'test/integration/commands/replay/pass-evidence.test.ts',
+    'test/integration/execute/follow-choices.test.ts',
     'test/integration/runner/ledger.test.ts',
     'test/integration/triage/excuses.test.ts',
     'test/integration/wire/harmless-faults.test.ts',

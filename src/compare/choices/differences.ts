@@ -1,9 +1,11 @@
 import type { Evidence } from '../../core/history.js'
-import type { Outcome, Rows } from '../../core/outcome.js'
+import type { Cell, Outcome, Row, Rows } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import { isDataMismatch } from '../../core/severity.js'
 import { parseKey, ROWS_KEY, type StateContents, type TableRows } from '../../core/state.js'
+import type { ColumnRule } from '../../core/statement.js'
 import { assertOutcomes } from '../compare-outcomes.js'
+import { applyRules } from '../rows/cell-rule.js'
 import { comparableRows } from '../rows/cells.js'
 import { compareWithReference, findRows, subtractRows } from '../state-mismatch.js'
 import { compareColumns, ROW_COUNT } from '../table-columns.js'
@@ -81,19 +83,39 @@ function compareResult(
     return { ...id, ...measure(new Map([WHOLE, part].map((one) => [one, summarize(left)]))) }
   }
   const both = comparableRows(left, right, profile.types)
-  const columns = left.columns.map(({ name }) => name)
-  const isExact = (at: number) => !comparison.columns?.some(({ index }) => index === at)
-  const expected = keepColumns({ columns, rows: both.reference }, isExact)
-  const actual = keepColumns({ columns, rows: both.subject }, isExact)
+  const read = (rows: readonly Row[]) => readCompared({ ...left, rows }, comparison.columns ?? [])
+  const [expected, actual] = [read(both.reference), read(both.subject)]
   // If the query's own LIMIT may take other rows, so may each column have other values.
   const isCut = comparison.allowed?.parts || comparison.rows === 'count'
-  const compared = compareColumns(ROWS_KEY, [toState(actual), toState(expected)])?.parts ?? []
-  const parts = new Map([...compared].filter(([part]) => !isCut || part === ROW_COUNT))
-  const lines = expected.rows.map((row) => JSON.stringify(row))
+  const compared = compareColumns(ROWS_KEY, [toState(actual.exact), toState(expected.exact)])
+  const parts = new Map([...(compared?.parts ?? [])].filter(([one]) => !isCut || one === ROW_COUNT))
+  const lines = expected.all.rows.map((row) => JSON.stringify(row))
   parts.set(WHOLE, (wrong[0]?.mismatch === 'order' ? lines : lines.sort()).join())
   const readRows = (result: Rows) =>
-    keepColumns({ columns, rows: comparableRows(result, right, profile.types).reference }, isExact)
-  return { ...id, ...measure(parts, { expected, actual }), readRows }
+    read(comparableRows(result, right, profile.types).reference).all
+  return { ...id, ...measure(parts, { expected: expected.all, actual: actual.all }), readRows }
+}
+
+/** The order of the operands changes the later digits of a floating-point sum, even for the same rows. */
+const STABLE_DIGITS = 12
+
+/** The values as their rules compare them. Those with a tolerance are rounded, and `exact` lacks them. */
+function readCompared({ columns, rows: given }: Rows, rules: readonly ColumnRule[]) {
+  const { rows, tolerant } = applyRules(given, columns, rules)
+  const round = (cell: Cell, at: number): Cell =>
+    tolerant.has(at) && cell
+      ? cell.replaceAll(/\d+\.?\d*/g, (one) => `${Number(Number(one).toPrecision(STABLE_DIGITS))}`)
+      : cell
+  const table = {
+    columns: columns.map(({ name }) => name),
+    rows: rows.map((row) => row.map(round)),
+  }
+  const isCompared = (at: number) =>
+    !rules.some(({ index, rule }) => index === at && rule === 'any')
+  return {
+    all: keepColumns(table, isCompared),
+    exact: keepColumns(table, (at) => isCompared(at) && !tolerant.has(at)),
+  }
 }
 
 function summarize(outcome: Outcome): string {

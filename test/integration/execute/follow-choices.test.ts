@@ -90,6 +90,22 @@ const CHOICES = [
   `${takeJob(1, ' RETURNING id')} ${takeJob(2, ' RETURNING id')} ${takeJob(3, ' RETURNING id')}`,
 ]
 
+test.each(['sum(bal / 7)', 'list(bal)', 'string_agg(bal::VARCHAR)'])(
+  'a choice can change %s, which is not compared exactly',
+  async (call) => {
+    const sql = `SELECT ${call} AS v FROM (FROM acct LIMIT 3) AS page;`
+    expect((await judge(sql, [OTHER_ORDER], 40)).verdict).not.toBe('wrong')
+  },
+)
+
+test.each([
+  ['LIMIT 3', 'sum(bal / 7) * 100'],
+  ['LIMIT 40', 'sum(bal / 7) + 0.001'],
+])('a floating-point sum that no choice of %s gives is wrong', async (limit, wrong) => {
+  const sql = `SELECT sum(bal / 7) AS v FROM (FROM acct ${limit}) AS page;`
+  expect((await judge(sql, [OTHER_ORDER, ['sum(bal / 7)', wrong]], 40)).verdict).toBe('wrong')
+})
+
 test('searches once for the same results', async () => {
   const { plan } = parseCase(`${createAccounts(40)} ${PAGE}`, 'a.sql')
   const countRuns = async (order: string) => {
