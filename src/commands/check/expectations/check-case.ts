@@ -3,9 +3,10 @@ import { abandonAttempt } from '../../../runner/cases/abandoned-attempt.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import { type CaseVerdict, compareEveryRun } from './compare-run.js'
 import { confirmChanges, type Verdicts } from './confirm-changes.js'
+import { markCutOff } from './cut-off.js'
 import type { ExpectedCase } from './expected-case.js'
 import { dropSharedVariants, markDisturbedSteps } from './experiments.js'
-import { markCutOff, markExposed, markRemainingBug } from './masked-failures.js'
+import { markExposed, markRemainingBug } from './masked-failures.js'
 import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import { addUnrecorded, isUnrecorded } from './unrecorded.js'
@@ -76,10 +77,10 @@ async function explain(
   expected: ExpectedCase,
   context: CheckContext,
 ): Promise<CaseVerdict> {
-  const reached = markCutOff(compared, expected)
-  const exposed = await markRemainingBug(markExposed(reached, expected), expected, context)
+  const exposed = await markRemainingBug(markExposed(compared, expected), expected, context)
   const own = await dropSharedVariants(exposed, expected, context)
   const moved = own.changes.some(isRegression) && (await context.openNewVersion?.())
   const current = moved ? await judgeOnNewVersion(own, expected, moved) : own
-  return markDisturbedSteps(current, expected, moved || context)
+  const reached = await markCutOff(current, expected, moved || context)
+  return markDisturbedSteps(reached, expected, moved || context)
 }

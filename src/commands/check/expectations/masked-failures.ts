@@ -130,25 +130,6 @@ export function markExposed(
   return { ...verdict, changes: verdict.changes.map(mark) }
 }
 
-/** A check that did not execute is flaky if its session has ended at a response that the recording could not read either. */
-export function markCutOff(verdict: CaseVerdict, { expectations }: FixedCase): CaseVerdict {
-  const { records } = verdict.run.trial.evidence.subject
-  const mark = (one: Change): Change => {
-    if (!isRegression(one) || one.result) return one
-    const last = records.findLast(
-      ({ session, stepIndex, outcomes }) =>
-        session === records[locate(one)]?.session &&
-        stepIndex <= locate(one) &&
-        !outcomes.every((it) => it.kind === 'unknown' && it.isSent === false),
-    )
-    const hasEnded = last?.outcomes.at(-1)?.kind === 'violation' && last.status === undefined
-    if (!hasEnded || !wasUnread(last.stepIndex, expectations)) return one
-    const evidence = `the recorded violation at step ${last.stepIndex + 1} has ended its session`
-    return { ...one, kind: 'flaky', evidence }
-  }
-  return { ...verdict, changes: verdict.changes.map(mark) }
-}
-
 interface FixedCase {
   readonly plan: Plan
   readonly expectations: Expectations

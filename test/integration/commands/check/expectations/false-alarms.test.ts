@@ -240,6 +240,12 @@ describe('a response that cannot be read', () => {
     },
   )
 
+  test('does not hide a new bug by ending its session', async () => {
+    const now = garbling(true, replacing('300', 'SELECT 301 AS n'))
+    const { fails } = await recordAndCheck(two, plan, [garbling(false), now])
+    expect(fails).toBe(true)
+  })
+
   test('does not excuse a new bug after it', async () => {
     const now = garbling(false, replacing('300', 'SELECT 301 AS n'))
     const { changes } = await recordAndCheck(two, plan, [garbling(true), now])
