@@ -91,6 +91,6 @@ test('names the one of three servers that dies in a storm, and does not blame th
   // On a very slow machine the kill may come late and hit a client's statement. That is a crash, as in the test above.
   for (let attempts = 1; attempts < ATTEMPTS_MAX && /The server exits/.test(stdout); attempts += 1)
     stdout = await runWithDyingServer()
-  expect(stdout).toContain('0 findings after 1 case')
+  expect(stdout).toMatch(/CRASHES AND HANGS \(1\)\n. A server is down after the last case/)
   expect(stdout).toMatch(/in storm #0 \d+ of \d+ connection attempts failed/)
 })

@@ -1,3 +1,4 @@
+import { LIVENESS_CHECK } from '../../core/liveness-check.js'
 import { FAULTS } from '../../core/symptom.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
 import { findPartialRows } from './behavior.js'
@@ -40,6 +41,8 @@ function describeLostConnection(finding: TypedFinding): Sentences {
   const lost = isCrash ? 'the server crashes' : 'the server closes the connection'
   if (mismatch.facts.inFlight)
     return [`${lost} with ${mismatch.facts.inFlight.length} statements in flight`]
+  if (steps.length === 1 && steps[0]?.text === LIVENESS_CHECK)
+    return ['a server is down after the last case']
   const before = steps[(mismatch.stepIndex ?? 0) - 1]
   const earlier = before ? nameStatement(before) : []
   // A process may exit shortly after the statement that crashed it.
