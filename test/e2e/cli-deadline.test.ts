@@ -51,6 +51,13 @@ test.each(IN_A_CASE)(
   },
 )
 
+test('an endless response counts even if no rerun has it', async () => {
+  const server = await unrulyServer({ does: 'notices without end', at: INSERT, isOnce: true })
+  const args = ['run', '--cases', '1', '--reduce-budget', '0', '--timeout', '10m']
+  const { code, stdout } = await goldeneye(newProject(), [...args, '--subject', server.url])
+  expect(code, stdout).toBe(1)
+})
+
 /**
  * Doubles the duration until the run gets far enough, which takes longer on a busy machine. The
  * statement timeout is longer than any duration, so only the time limit ends a wait.

@@ -423,8 +423,9 @@ function countOriginalRun(
   { disturbances = () => 0 }: Investigation,
 ): ReproductionCounts {
   const kind = mismatch.mismatch
-  // A sanitizer may report a bug only once per process.
-  const isCertain = kind === 'server-report' || isNewInternalError(mismatch)
+  // A sanitizer may report a bug only once per process, and no busy machine makes a response endless.
+  const isCertain =
+    kind === 'server-report' || mismatch.code === 'endless-response' || isNewInternalError(mismatch)
   const isData = isDataMismatch(kind)
   const isUnchecked = kind !== 'crash' && !isData && isAbsent(reference.facts)
   const { records } = trial.evidence.subject
