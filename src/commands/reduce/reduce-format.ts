@@ -126,9 +126,13 @@ export function reduceProgress(
   startedMs = nowMs(),
 ) {
   let lastMs = nowMs()
+  let hasResumed = false
   return ({ case: { plan }, executions, recalled }: ShrinkProgress): void => {
     const now = nowMs()
-    if (now - lastMs < PROGRESS_INTERVAL_MS) return
+    // The case from which a reduction resumes is printed at once.
+    const isResuming = !hasResumed && recalled > 0 && executions > 0
+    if (!isResuming && now - lastMs < PROGRESS_INTERVAL_MS) return
+    hasResumed ||= isResuming
     lastMs = now
     const known = recalled > 0 ? ` and ${formatCount(recalled)} from the journal` : ''
     const { steps, statements, bytes } = measurePlanSize(plan)
