@@ -46,6 +46,8 @@ const CHECKS: Readonly<Record<ValidTestName, Check>> = {
   'backend-key': checkBackendKey,
   'gss-request': checkGssRequest,
   'function-call': checkFunctionCall,
+  'login-settings': checkLoginSettings,
+  'newer-protocol': checkNewerProtocol,
 }
 
 /** Both targets of Close give the same finding, because one missing handler is the likely cause. */
@@ -131,6 +133,40 @@ function checkFunctionCall({ response }: ValidTestResult): Anomaly | undefined {
     summary:
       'a FunctionCall gets neither its result nor a complete error, so clients that send one hang or lose sync',
     reference: 'FunctionCallResponse or ErrorResponse, then ReadyForQuery',
+    subject: describeProtocolResponse(response),
+  }
+}
+
+function hasAnswered({ types, end }: ValidTestResult['response']): boolean {
+  return end === 'complete' && !types.includes('E')
+}
+
+/** A server may reject a setting, or report its own value. A client relies on the value that is reported. */
+function checkLoginSettings({ response, zone }: ValidTestResult): ReturnType<Check> {
+  if (!zone && response.types === 'E')
+    return { because: 'the server rejects these settings at login' }
+  if (hasAnswered(response) && (zone?.isApplied || !zone?.isReported)) return undefined
+  const isIgnored = hasAnswered(response)
+  return {
+    code: 'login-settings-mishandled',
+    variant: isIgnored ? 'ignored' : 'failed',
+    summary: isIgnored
+      ? 'the login reports the TimeZone of the startup message, but the session has another one'
+      : 'a client that sends settings in its startup message, as pgjdbc does, cannot run a query',
+    reference: 'a session with the settings that the login reports, or an error',
+    subject: isIgnored ? 'another time zone' : describeProtocolResponse(response),
+  }
+}
+
+/** Every PostgreSQL since version 11 offers its own minor version instead. */
+function checkNewerProtocol({ response, version }: ValidTestResult): ReturnType<Check> {
+  if (hasAnswered(response)) return undefined
+  if (response.types === 'E' && !(Number.parseFloat(version ?? '') >= 11))
+    return { because: 'the server rejects protocol 3.2, as PostgreSQL did before version 11' }
+  return {
+    code: 'newer-protocol-mishandled',
+    summary: 'a client that asks for protocol 3.2, as libpq 18 can, cannot log in and run a query',
+    reference: 'a normal login, after NegotiateProtocolVersion if the server has only 3.0',
     subject: describeProtocolResponse(response),
   }
 }

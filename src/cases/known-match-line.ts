@@ -9,7 +9,7 @@ import { readOneLine } from './one-line-text.js'
 
 /** One pair such as `oracle=differential` or `skeleton="SELECT ..."`. A quoted value is a JSON string. */
 const PAIR =
-  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|effect|cause|lost|running|exact)=("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"]+)(?:[ \t]+|$)/y
+  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|effect|cause|request|lost|running|exact)=("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"]+)(?:[ \t]+|$)/y
 
 export const ANY_STATEMENT = 'any'
 
@@ -28,6 +28,7 @@ export function readMatch(text: string): KnownMatch | undefined {
   if (format !== named || (texts.cause !== undefined && !isCause(texts.cause))) return undefined
   // A mismatch between concurrent clients has no single statement, so its skeleton is empty.
   const isAny = skeleton === ANY_STATEMENT || skeleton === ''
+  if (texts.request !== undefined && !texts.shows) return undefined
   if (isAny && !texts.change && !uses && !texts.shows) return undefined
   return {
     ...texts,
@@ -92,6 +93,7 @@ export function printMatch(match: KnownMatch): string {
     after,
     effect: match.effect,
     cause: match.cause,
+    request: match.request,
     lost: match.lost,
     running: match.running?.join(', '),
     exact: match.exact,

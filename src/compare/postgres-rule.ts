@@ -11,6 +11,7 @@ const RULES: Readonly<Partial<Record<MismatchCode, PostgresRule>>> = {
   'wrong-status': 'transaction-status',
   'wrong-column-type': 'type-oid',
   'wrong-type-modifier': 'type-oid',
+  'wrong-type-size': 'type-oid',
   'lost-precision': 'type-oid',
   'sqlstate-internal': 'sqlstate',
   'sqlstate-unsupported': 'sqlstate',

@@ -226,7 +226,7 @@ export function loadConfig(path: string | undefined): Config {
   const close = issues.flatMap((issue) => suggestKey(issue) ?? [])[0]
   throw new UsageError(
     `${file} is not a valid config: ${issues.map(formatIssue).join('; ')}`,
-    close ? `did you mean ${close}?` : 'fix the file, or choose a different one with --config',
+    close ?? 'fix the file, or choose a different one with --config',
   )
 }
 
@@ -240,7 +240,14 @@ function suggestKey(issue: z.core.$ZodIssue): string | undefined {
     ['lakeStorage', lakeStorageSchema.shape],
   ])
   const known = path.length === 0 ? configSchema.shape : sections.get(path[2] ?? path[0])
-  return findNearestWord(keys[0] ?? '', Object.keys(known ?? {}))
+  const [key = ''] = keys
+  if (
+    path.length === 0 &&
+    targetSchema.options.some(({ shape }) => 'url' in shape && Object.hasOwn(shape, key))
+  )
+    return `"${key}" belongs to a target: move it into "targets", beside that target's "url"`
+  const close = findNearestWord(key, Object.keys(known ?? {}))
+  return close && `did you mean ${close}?`
 }
 
 /**

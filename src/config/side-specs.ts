@@ -15,6 +15,8 @@ export interface SideSpecs {
   readonly isReferenceOpen?: boolean
   /** Set if the reference's results are stored, so a failed download must not change its version. */
   readonly isRecording?: boolean
+  /** The server's settings as a suite has recorded them. By default, the reference takes the current ones. */
+  readonly recordedSettings?: Readonly<Record<string, string>>
   readonly passwords: ReadonlyMap<TargetSpec, string>
   readonly extensionDirectory?: string
   readonly lakeStorage?: LakeStorageConfig

@@ -31,6 +31,8 @@ export type TargetSpec =
       readonly library?: string
       /** If set, the database is a file with this storage version, such as `v1.0.0`, instead of in memory. */
       readonly storage?: string
+      /** The server's settings that change results. */
+      readonly settings?: Readonly<Record<string, string>>
     }
   /** No reference: only oracles that need nothing but the subject can judge. */
   | { readonly kind: 'none'; readonly name: 'none' }

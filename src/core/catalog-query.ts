@@ -69,8 +69,12 @@ export function listCatalogRejections(evidence: Evidence) {
   })
 }
 
-/** Returns a step's SQL for display. For a catalog query, that is what the server got, not the stand-in. */
+/** Returns a step's SQL for display. For a catalog query or an imitated driver, that is what the server got, not the stand-in. */
 export function getShownSql(plan: Plan, stepIndex: number | undefined): string {
   const statement = statementAt(plan, stepIndex)
-  return (parseCatalogQuery(statement) ? statement?.postgres : statement?.sql) ?? ''
+  const { session } = plan.steps[stepIndex ?? -1] ?? {}
+  const isDriver = plan.sessions.some(({ name, driver }) => name === session && driver)
+  return (
+    ((isDriver || parseCatalogQuery(statement)) && statement?.postgres) || (statement?.sql ?? '')
+  )
 }

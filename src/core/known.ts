@@ -81,6 +81,8 @@ export interface KnownMatch {
    * For wrong rows after several steps, it covers only those.
    */
   readonly cause?: string
+  /** The form of request in which any statement fails. `shows` is then its `response`. */
+  readonly request?: string
   /** What a lost connection took with it. `connection` does not cover `server`. */
   readonly lost?: LossExtent
   /** For an outage: the kinds of statement that were in flight. It covers an outage with one of them in flight. */
@@ -91,3 +93,11 @@ export interface KnownMatch {
 
 export const LOSS_EXTENTS = ['connection', 'server'] as const
 export type LossExtent = (typeof LOSS_EXTENTS)[number]
+
+/** How a request has failed, without anything that depends on its statement. */
+export interface RequestFailure {
+  /** The words of a `@delivery` line, and `parameters` if it has any. */
+  readonly form: string
+  /** Example: `unknown connection-lost`. */
+  readonly response: string
+}

@@ -28,6 +28,7 @@ export const MISMATCH_CODES = [
   'wrong-column-name',
   'wrong-column-type',
   'wrong-type-modifier',
+  'wrong-type-size',
   'lost-precision',
   'wrong-row-count',
   'wrong-value',

@@ -11,6 +11,8 @@ export type DeclaredType =
       readonly kind: 'pg'
       readonly oid: number
       readonly modifier: number
+      /** The size in the RowDescription, if it is not that of this fixed-size type. */
+      readonly wrongSize?: number
       readonly format?: 'binary'
       readonly isUnasked?: true
       readonly isRead?: true

@@ -6,8 +6,13 @@ export const ROUTINE_TESTS = [
   'backend-key',
 ] as const
 
+/** Logins with settings in the startup message, and with a request for protocol 3.2. */
+const LOGIN_TESTS = ['login-settings', 'newer-protocol'] as const
+
+export type LoginTestName = (typeof LOGIN_TESTS)[number]
+
 /** Valid requests that few clients send. A server may crash or ban the client, so a run sends each once, after the basics. */
-export const RARE_TESTS = ['gss-request', 'function-call'] as const
+export const RARE_TESTS = ['gss-request', 'function-call', ...LOGIN_TESTS] as const
 
 export const VALID_TESTS = [...ROUTINE_TESTS, ...RARE_TESTS] as const
 
@@ -155,6 +160,8 @@ export interface ValidTestResult {
   readonly hasCancelKey: boolean
   /** The `server_version` that the server reported at login. */
   readonly version: string | undefined
+  /** For `login-settings`: whether the server reports the time zone of the startup message, and whether it uses it. */
+  readonly zone?: { readonly isReported: boolean; readonly isApplied: boolean }
 }
 
 export interface InvalidTestResult {
@@ -181,6 +188,8 @@ export const PROTOCOL_TEST_CODES = [
   'backend-key-missing',
   'gss-request-mishandled',
   'function-call-mishandled',
+  'login-settings-mishandled',
+  'newer-protocol-mishandled',
 ] as const
 
 export function isProtocolTestCode(code: string | undefined): boolean {

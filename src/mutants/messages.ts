@@ -7,6 +7,7 @@ import {
   bindWith,
   buildCommandComplete,
   buildDataRow,
+  buildErrorResponse,
   buildReadyForQuery,
   buildRowDescription,
   type DescribedColumn,
@@ -86,6 +87,47 @@ export const MESSAGES = {
       }
     },
   ),
+  'batch-error-swallowed': defineResponseMutant(
+    'a batch that starts with SET reports success for a statement that fails',
+    (answer, { isSimple, statements: [first, ...rest] }) =>
+      isSimple && rest.length > 0 && statementKind(first?.sql ?? '') === 'SET'
+        ? answer.map((one) => (isError(one) ? buildCommandComplete('SET') : one))
+        : answer,
+  ),
+  'named-describe-closes': defineRequestMutant(
+    'named statements are rejected with 0A000, and their Describe closes the connection',
+    () =>
+      () =>
+      async ({ frames, described }, connection) => {
+        if (described.some((one) => one && 'name' in one && one.name !== '')) connection.hangUp()
+        const isNamed = frames
+          .map(readFrontendMessage)
+          .some((one) => one.kind === 'parse' && one.name !== '')
+        if (!isNamed) return connection.exchange(frames)
+        const report = {
+          severity: 'ERROR',
+          sqlstate: '0A000',
+          message: 'named statements are not supported',
+        } as const
+        return [buildErrorResponse(report), buildReadyForQuery(connection.status)]
+      },
+  ),
+  'parameters-close': defineRequestMutant(
+    'a statement with parameters closes the connection',
+    () => () => (request, connection) =>
+      request.statements.some(({ portal }) => portal?.parameters.length)
+        ? connection.hangUp()
+        : connection.exchange(request.frames),
+  ),
+  'long-literal-closes': defineRequestMutant(
+    'a string literal of 5,000 characters closes the connection',
+    () => () => (request, connection) =>
+      request.statements.some(({ sql }) =>
+        sql.split("'").some((part, at) => at % 2 === 1 && part.length >= 5000),
+      )
+        ? connection.hangUp()
+        : connection.exchange(request.frames),
+  ),
   'error-skips-nothing': defineRequestMutant(
     'messages between an error and the next Sync are executed',
     () => () => async (request, connection) => {
@@ -156,6 +198,13 @@ export const MESSAGES = {
   'modifier-zero': defineColumnMutant(
     'the type modifier of a column without one is 0 instead of -1',
     (column) => ({ ...column, modifier: column.modifier === -1 ? 0 : column.modifier }),
+  ),
+  'type-size-four': defineColumnMutant(
+    'every type of a fixed size is described with 4 bytes',
+    (column) => ({
+      ...column,
+      size: Math.min(column.size, 0) || 4,
+    }),
   ),
   'names-cut': defineColumnMutant('column names are truncated to 63 bytes', (column) => ({
     ...column,

@@ -36,12 +36,28 @@ export const ROBUSTNESS = {
     'the login goes on without AuthenticationOk',
     ({ type, body }) => type === 'R' && body.readInt32BE() === 0,
   ),
+  'newer-protocol-closes': defineLoginMutant('a request for protocol 3.2 closes the connection', {
+    accepts: (startup) => startup.readInt16BE(2) === 0,
+  }),
+  'login-setting-closes': defineLoginMutant(
+    'a TimeZone other than UTC in the startup message closes the connection',
+    {
+      accepts: (startup) => !/\0TimeZone\0(?!UTC\0)/.test(startup.toString()),
+    },
+  ),
 } satisfies Readonly<Record<string, ProxyMutant>>
 
 function defineLoginOmission(summary: string, omits: (one: WireMessage) => boolean): ProxyMutant {
-  const intercept = Object.assign<Interceptor, Pick<Interceptor, 'forwards'>>(
+  return defineLoginMutant(summary, { forwards: (one) => !omits(one) })
+}
+
+function defineLoginMutant(
+  summary: string,
+  hooks: Pick<Interceptor, 'forwards' | 'accepts'>,
+): ProxyMutant {
+  const intercept = Object.assign<Interceptor, typeof hooks>(
     (request, connection) => pass(request, connection),
-    { forwards: (one) => !omits(one) },
+    hooks,
   )
   return { summary, fault: () => () => intercept }
 }

@@ -1,5 +1,6 @@
 import { firstLine } from '../core/clip.js'
 import { type Diagnosed, findRootCause } from '../core/diagnosis.js'
+import type { RequestFailure } from '../core/known.js'
 import type { AnyMismatch, MismatchFacts } from '../core/mismatch-code.js'
 import { severityRank } from '../core/severity.js'
 import { FAULTS, isUnreadableChange, type SymptomFacts } from '../core/symptom.js'
@@ -53,6 +54,7 @@ export interface GroupedFinding extends Diagnosed {
   readonly sighting?: { readonly fault?: string; readonly symptom?: SymptomFacts }
   readonly write?: { readonly stepIndex: number; readonly kind?: string; readonly effect?: string }
   readonly hasDied?: boolean
+  readonly request?: RequestFailure
 }
 
 /**
@@ -63,7 +65,8 @@ export function getFindingGroup(
   finding: GroupedFinding,
   options: DisplayGroupOptions = {},
 ): string {
-  const { hasDied } = finding
+  const { hasDied, request } = finding
+  if (request) return `${request.response} | ${request.form}`
   // Only a reduced case of a wrong digest has a diagnosis.
   const diagnosis = finding.mismatch.facts?.isQueryOnly ? undefined : finding.diagnosis
   const lastWords = !options.isRegression && getLastWordsGroup(finding.sighting?.symptom)
@@ -190,6 +193,7 @@ function describeSymptom(
     case 'unexpected-internal-error':
     case 'unexpected-result-set':
     case 'wrong-type-modifier':
+    case 'wrong-type-size':
     case 'lost-precision':
     case 'sqlstate-internal':
     case 'sqlstate-unsupported':

@@ -115,5 +115,7 @@ export function rankHarm(finding: Judged): number {
 /** Within one class, missing rows and values come before altered ones, and wrong types before wrong formats. */
 export function rankWithinHarm({ mismatch: { code, facts } }: Judged): number {
   if (facts?.cell) return facts.cell.actual === null ? 0 : 1
-  return code === 'wrong-type-modifier' || code === 'unexpected-result-set' ? 1 : 0
+  return ['wrong-type-modifier', 'wrong-type-size', 'unexpected-result-set'].includes(code ?? '')
+    ? 1
+    : 0
 }

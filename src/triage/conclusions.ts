@@ -340,7 +340,14 @@ export class Conclusions {
     const { id, attribution, reduction, case: reduced } = conclusion
     const elsewhere = describeExternalBlame({ blame: attribution?.blame })
     const isMinimal = reduction?.minimal === true
-    const member = { id, key: reducedKey, plan: reduced.plan, isMinimal, elsewhere }
+    const member = {
+      id,
+      key: reducedKey,
+      plan: reduced.plan,
+      isMinimal,
+      elsewhere,
+      request: conclusion.request,
+    }
     this.repeats.addMismatch(id, difference)
     this.repeats.addReduced(member)
     if (elsewhere === undefined && conclusion.write) this.repeats.addWrite(member, conclusion.write)
@@ -390,11 +397,11 @@ function buildKnownOccurrence(
 ): KnownOccurrence {
   // One cause or wrong write has many symptoms. Report them as one, so that `known check` does not
   // call the known difference too broad.
-  const { cause, after, format } = known.known.match
+  const { cause, request, after, format } = known.known.match
   const plain = known.known.also?.includes(formatValueSymptom({ shows, format }))
     ? 'other types'
     : `${kind}: ${shows}`
-  const way = cause ?? (after === undefined ? plain : 'wrong rows')
+  const way = cause ?? request ?? (after === undefined ? plain : 'wrong rows')
   return { known, oracle, kind, shows: way, isReduced }
 }
 
@@ -411,6 +418,7 @@ function findPlace(finding: Finding, { profile }: LearningSides): FindingPlace {
     steps,
     sighting,
     status,
+    request: finding.request,
     diagnosis: attribution?.diagnosis,
     noEffect: attribution?.noEffect,
   }

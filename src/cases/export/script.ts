@@ -39,11 +39,31 @@ export function exportScript(whole: Case, { answers, oids }: ScriptOptions): str
     `const SESSIONS = ${JSON.stringify(plan.sessions.map(({ name }) => name))}`,
     '/** The accepted type OIDs for each DuckDB type. Other types are not compared. */',
     `const OIDS = ${JSON.stringify(used)}`,
+    '/** What the case needs, and this script cannot do. */',
+    `const LIMITS = ${JSON.stringify(listScriptLimits(whole))}`,
     'const STEPS = [',
     ...steps.map((text) => `  ${text},`),
     ']',
   ].join('\n')}\n${SCRIPT_RUNTIME}${SCRIPT_COMPARISON}`
 }
+
+/** The kinds of mismatch that a script compares. */
+const COMPARED_KINDS =
+  /^(?:outcome|column-names|type|row-count|value|order|affected-rows|crash|hang|state)$/
+
+/** Lists the reasons why a script may miss a mismatch that `replay` shows. */
+export function listScriptLimits({ header: { kind }, plan }: Case): readonly string[] {
+  const steps = plan.steps.flatMap((step, at) => {
+    const { note, skip = note } =
+      step.kind === 'statement' ? explainPgLimitations(step.statement) : {}
+    const limit = /^(?:statement|open|close)$/.test(step.kind) ? skip : ONLY_GOLDENEYE
+    return limit === undefined ? [] : `step ${at + 1}: ${limit}`
+  })
+  const isCompared = kind === undefined || COMPARED_KINDS.test(kind)
+  return [...(isCompared ? [] : [`it does not look for a mismatch of the kind ${kind}`]), ...steps]
+}
+
+const ONLY_GOLDENEYE = 'only goldeneye can run this step'
 
 function printIntro(whole: Case): readonly string[] {
   const nodes = describeSessionNodes(whole.plan)
@@ -52,7 +72,8 @@ function printIntro(whole: Case): readonly string[] {
     `// ${formatCaseTitle(whole)}`,
     '//',
     '// Runs the steps below on standalone DuckDB, in this process, and on a server that speaks the PostgreSQL',
-    '// protocol; prints both results and their differences. Exits with 0 if they agree, 1 if not, 2 if it cannot start.',
+    '// protocol; prints both results and their differences. Exits with 0 if they agree, 1 if not, 2 if it cannot start,',
+    '// and 3 if they agree, but the script lacks something that the case needs.',
     '//',
     '//     npm install pg @duckdb/node-api',
     '//     node this.mjs postgres://user@host:5432/db       (or PGHOST, PGPORT, PGUSER, PGPASSWORD, PGDATABASE)',
@@ -84,7 +105,7 @@ function printScriptStep(step: Step, answers: readonly ReferenceAnswer[]): strin
   return JSON.stringify({
     session,
     does: kind,
-    ...(isKnown ? {} : { skip: 'only goldeneye can run this step' }),
+    ...(isKnown ? {} : { skip: ONLY_GOLDENEYE }),
   })
 }
 

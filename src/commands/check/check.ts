@@ -70,6 +70,7 @@ async function executeCheck(given: CheckFlags): Promise<RunOutcome> {
     // A workaround that the suite lacks could hide a regression.
     commands: kept && (kept.rules.commands ?? ('as-planned' as const)),
     isRecording: flags.update,
+    recordedSettings: kept && !isFullUpdate(flags) ? (kept.settings ?? {}) : undefined,
   }
   const { signal, ignoresProcessSignals } = flags
   return executeRun(
@@ -127,7 +128,7 @@ function buildContext(
   { opened, record, signal }: OpenRun,
   { specs, search, oracles }: CheckRequest,
 ) {
-  const { sides, restart, perturbed, takeInternalLoss } = opened
+  const { sides, restart, perturbed, takeInternalLoss, serverSettings } = opened
   const patience = { nowMs: clock.nowMs, pause, signal }
   const awayMsMax = specs.waitMs ?? sides.profile.awayMsMax
   const subject = new ReconnectingTarget(sides.subject, { ...patience, restart, awayMsMax })
@@ -136,6 +137,7 @@ function buildContext(
     signal,
     perturbed,
     takeInternalLoss,
+    serverSettings,
     describeLateCrash: () => describeLateCrash(opened),
     nowMs: clock.nowMs,
     grammar: duckdbGrammar,

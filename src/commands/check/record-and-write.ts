@@ -92,9 +92,15 @@ export async function recordAndWrite(
   journal.remove()
 }
 
-function hashSettings({ sides, oracles, settings }: CheckContext): string {
+function hashSettings({ sides, oracles, settings, serverSettings = {} }: CheckContext): string {
   const targets = [sides.reference, sides.subject].map(({ facts }) => [facts.name, facts.version])
   const names = oracles.map(({ name }) => name)
-  const all = [targets, describeEnvironment(sides), names, settings.timeoutMs]
+  const all = [
+    targets,
+    describeEnvironment(sides),
+    names,
+    settings.timeoutMs,
+    ...Object.entries(serverSettings),
+  ]
   return JSON.stringify({ recording: shortHash(JSON.stringify(all), 12) })
 }

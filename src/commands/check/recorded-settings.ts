@@ -66,6 +66,24 @@ export function applyRecordedSettings(
   return hasMoved ? { ...context, openNewVersion } : context
 }
 
+/** Describes each setting of the server that differs from the recorded one. Throws UsageError if some cases are recorded again. */
+export function listChangedSettings(
+  { settings: before }: Manifest,
+  { serverSettings: now = {} }: CheckContext,
+  isUpdate?: boolean,
+): readonly string[] {
+  const show = (value: string | undefined): string =>
+    value === undefined ? 'the default' : `"${value}"`
+  const changes = Object.keys({ ...before, ...now }).flatMap((name) =>
+    before && before[name] !== now[name]
+      ? `the server's setting ${name} was ${show(before[name])}, and is ${show(now[name])}`
+      : [],
+  )
+  if (isUpdate && changes.length > 0)
+    throw new UsageError(changes.join('; '), 'record the whole suite again with check --update')
+  return changes
+}
+
 async function openServerVersion(
   context: CheckContext,
   warn: (detail: string) => void,

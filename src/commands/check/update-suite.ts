@@ -27,6 +27,7 @@ import {
   toCorpusCase,
   toPortablePath,
 } from './corpus-cases.js'
+import { ANSWER } from './expectations/check-result.js'
 import { rejectDivergedNodes } from './expectations/diverged-nodes.js'
 import type { Recording } from './expectations/expectation.js'
 import { type CaseToRecord, createRefusals } from './expectations/record-suite.js'
@@ -281,13 +282,14 @@ function addPrevious(one: CaseToRecord, { flags, kept }: CheckRequest): CaseToRe
 function hasSuccess({ plan, expectations }: RecordedCase): boolean {
   return [...expectations.values()].some(
     ({ name, status }) =>
-      status === 'pass' && (name === 'succeeds' || plan.clients || usesSecondLogin(plan)),
+      status === 'pass' &&
+      (name === 'succeeds' || name === ANSWER || plan.clients || usesSecondLogin(plan)),
   )
 }
 
 function describeSettings(
   { specs, search, workloads, lakeCatalog }: CheckRequest,
-  { sides, oracles }: CheckContext,
+  { sides, oracles, serverSettings }: CheckContext,
 ): Omit<Suite, 'cases'> {
   const endpoint = getLoginTarget(specs.subject)
   const profile = endpoint.kind === 'pg' ? endpoint.profile : undefined
@@ -303,6 +305,7 @@ function describeSettings(
     rules: extractRules(sides.profile),
     cluster: recordCluster(sides.subject.facts),
     environment: describeEnvironment(sides),
+    settings: serverSettings,
     prefersPostgresCatalog: lakeCatalog.prefersPostgres,
     skipped: {},
   }

@@ -11,7 +11,7 @@ import type { Manifest } from './expectations/suite/manifest.js'
 import { readCases, readRecording, writeSuite } from './expectations/suite/suite-folder.js'
 import { describeSkippedFaultCases, requireFaultCommands, selectByFaults } from './fault-cases.js'
 import { recordAndWrite } from './record-and-write.js'
-import { applyRecordedSettings } from './recorded-settings.js'
+import { applyRecordedSettings, listChangedSettings } from './recorded-settings.js'
 import { selectCases } from './select-cases.js'
 import { describeGainedFeatures, listSkippedSuiteBasics } from './unsupported-features.js'
 import { readPrevious } from './update-suite.js'
@@ -41,6 +41,7 @@ export async function prepareVerification(
   for (const { name, plan } of wanted) requireSecrets(name, plan.steps)
   return async (opened, { emit, secrets }) => {
     const context = applyRecordedSettings(opened, manifest, request, emit)
+    const changedSettings = listChangedSettings(manifest, context, update)
     requireFaultCommands(faults, context.sides.subject)
     const runnable = await prepareSuiteCases(wanted, context, emit)
     // The variant of an edited file replaces the stored one.
@@ -56,6 +57,7 @@ export async function prepareVerification(
       isPartial: isPartial(flags),
       cases: selected.length,
       shard: part,
+      ...(changedSettings.length > 0 && { changedSettings }),
     }
     emit({ type: 'checks-started', mode: update ? 'update' : 'check', ...started })
     if (allowed.length < named.length)

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { encodeBlob } from '../../cases/blob.js'
 import { printVerifiedCase } from '../../cases/case-file.js'
-import { exportScript } from '../../cases/export/script.js'
+import { exportScript, listScriptLimits } from '../../cases/export/script.js'
 import type { ReferenceAnswers } from '../../cases/export/shared.js'
 import { exportSql } from '../../cases/export/sql.js'
 import { exportTest } from '../../cases/export/test.js'
@@ -117,6 +117,8 @@ async function renderExport(request: ExportRequest): Promise<string | undefined>
     case 'test':
       return exportTest(whole, { name: `test/goldeneye/${name}`, answers: await answers() })
     case 'script':
+      for (const limit of listScriptLimits(whole).slice(0, 1))
+        printStderrLine(`warning: the script may not reproduce the case: ${limit}`)
       return exportScript(whole, { answers: await answers(), oids: await loadCommonOids() })
     case 'issue':
       return exportIssue(request)

@@ -4,6 +4,7 @@ import { parseTargetSpec, type TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { formatCommand, LAUNCHER } from '../../core/launcher.js'
+import { ROBUSTNESS_WORKLOAD } from '../../core/protocol-test.js'
 import { printLine } from '../../report/terminal/lines.js'
 import { awaitEndpoints } from '../../runner/open-targets/await-endpoints.js'
 import { resolveEndpoints } from '../../runner/open-targets/pg-side.js'
@@ -85,6 +86,7 @@ function listWorkflowSteps(
 ): readonly string[] {
   return [
     `Edit ${workflow} to start your server. It needs goldeneye as a dependency in package.json.`,
+    `If the job starts its own server, also run ${ROBUSTNESS_WORKLOAD} there. It sends invalid messages, which may crash a server.`,
     ...(isConfigNew
       ? []
       : ['Check "subject" in your config file: the workflow tests that target.']),

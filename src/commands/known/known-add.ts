@@ -78,8 +78,8 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
     return EXIT.inconclusive
   }
   const known = buildKnownCase(found, metadata, flags)
-  const { change, skeleton, shows, after, edge, effect } = known.header.known.match
-  const key = { ...found.sighting, programs: listPrograms(found.case.plan) }
+  const { change, skeleton, shows, after, edge, effect, request } = known.header.known.match
+  const key = { request: found.request, ...found.sighting, programs: listPrograms(found.case.plan) }
   const there = accepted.flatMap(expandSpellings).find((one) => {
     const { match } = one.known
     return (
@@ -101,7 +101,10 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
       printStderrLine('its issue and reason are unchanged; to change them, edit that file')
     return EXIT.agree
   }
-  const cause = found.cause ?? change ?? (skeleton === ANY_STATEMENT ? shows : undefined)
+  const cause =
+    found.cause ??
+    change ??
+    (skeleton === ANY_STATEMENT ? `${request ?? ''} ${shows}`.trim() : undefined)
   const otherwise =
     (cause && slugify(cause)) ||
     buildCaseSlug(known, { kind: found.sighting.kind, stepIndex: found.stepIndex })
@@ -119,7 +122,9 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
       `this known difference accepts "${shows ?? 'wrong rows'}" at every ${skeleton} after writes like its own, even if a different bug causes it`,
     )
   if (skeleton === ANY_STATEMENT && !found.cause)
-    printStderrLine(`this known difference accepts "${change ?? shows}" in every statement`)
+    printStderrLine(
+      `this known difference accepts "${change ?? shows}" in every statement${request ? ` that is sent as ${request}` : ''}`,
+    )
   if (isOfQuery && known.header.repeat)
     printStderrLine(
       `this difference may be flaky; at any statement other than ${skeleton} it is reported as a new finding`,

@@ -2,7 +2,7 @@ import { parseCase } from '../../cases/case-file.js'
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
 import type { Case } from '../../core/case.js'
 import { findRootCause } from '../../core/diagnosis.js'
-import type { Known, KnownMatch } from '../../core/known.js'
+import type { Known, KnownMatch, RequestFailure } from '../../core/known.js'
 import { isDataMismatch } from '../../core/severity.js'
 import { isUnspecificChange } from '../../core/symptom.js'
 import type { TargetFacts } from '../../core/target.js'
@@ -60,6 +60,7 @@ export interface ObservedDifference {
   readonly writeIndex?: number
   readonly writeEffect?: KnownMatch['effect']
   readonly cause?: string
+  readonly request?: RequestFailure
   readonly hasRightRows?: boolean
   readonly answers: readonly string[]
   readonly profile: string
@@ -91,18 +92,25 @@ export function buildKnownCase(
   const isExact = kind === 'tag' || (kind === 'type' && !flags.anyTypes)
   const everywhere =
     (isUpgrade && buildCauseMatch(sighting)) || (habit && isExact ? { ...habit, shows } : habit)
-  const seen: KnownMatch = everywhere ?? {
-    oracle,
+  const ofRequest = found.request && {
     kinds: [kind],
-    skeleton: sighting.skeleton,
-    ...(!flags.anyTypes && { types }),
-    ...(hasShows && { shows: formatExactSymptom(sighting) }),
-    ...(edge !== undefined && { edge }),
-    ...(kind === 'value' && found.isMinimal && format && { format }),
-    ...(limit !== undefined && { limit }),
-    ...(effect && { effect }),
-    ...(!isUpgrade && buildAfterWriteMatch(found)),
+    skeleton: ANY_STATEMENT,
+    shows: found.request.response,
+    request: found.request.form,
   }
+  const seen: KnownMatch = ofRequest ??
+    everywhere ?? {
+      oracle,
+      kinds: [kind],
+      skeleton: sighting.skeleton,
+      ...(!flags.anyTypes && { types }),
+      ...(hasShows && { shows: formatExactSymptom(sighting) }),
+      ...(edge !== undefined && { edge }),
+      ...(kind === 'value' && found.isMinimal && format && { format }),
+      ...(limit !== undefined && { limit }),
+      ...(effect && { effect }),
+      ...(!isUpgrade && buildAfterWriteMatch(found)),
+    }
   const { lost, running } = sighting
   const match: KnownMatch = {
     ...seen,
@@ -172,6 +180,7 @@ export function readRecordedDifference({
     hasRightRows:
       isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,
     cause: isUpgrade(run.reference, run.subject) ? undefined : findRootCause(finding),
+    request: finding.request,
     answers: finding.answers,
     profile: run.subject.profile,
     isUpgrade: isUpgrade(run.reference, run.subject),

@@ -6,7 +6,12 @@ import type { Profile } from '../../core/profile.js'
 import { WITHOUT_PROFILE } from '../../core/without-profile.js'
 import { getBaseTypeName, parseDuckType } from '../../values/types/duck-type.js'
 import { isFittingOid, isTooNarrow } from '../../values/types/fitting-oid.js'
-import { findPgTypeByOid, getPgKindOfSharedType, OID } from '../../values/types/sql-types.js'
+import {
+  findFixedSize,
+  findPgTypeByOid,
+  getPgKindOfSharedType,
+  OID,
+} from '../../values/types/sql-types.js'
 import { describeWrongModifier } from '../../values/types/type-modifier.js'
 import {
   buildAssertion,
@@ -54,6 +59,7 @@ export function assertColumn(
   const isPrecision = wrongType?.code === 'lost-precision'
   // A separate assertion, so that a narrow type does not hide a later wrong one.
   const narrow = !wrongType && findNarrowType(column, other, rules.profile)
+  const wrongSize = !wrongType && findWrongSize(other)
   return [
     ...(isWrittenName(column.name)
       ? [buildAssertion(`name:${at + 1}`, findWrongName(column, other, at))]
@@ -61,7 +67,17 @@ export function assertColumn(
     buildAssertion(`type:${at + 1}`, isPrecision ? undefined : wrongType, typeName(other.type)),
     ...(isPrecision ? [buildAssertion(`other:lost-precision-${at + 1}`, wrongType)] : []),
     ...(narrow ? [buildAssertion(`other:narrow-type-${at + 1}`, narrow)] : []),
+    ...(wrongSize ? [buildAssertion(`other:type-size-${at + 1}`, wrongSize)] : []),
   ]
+}
+
+/** Many servers send -1 or 0 for every type, which clients take as unknown. */
+function findWrongSize({ name, type }: Column): Difference | undefined {
+  if (type.kind !== 'pg' || (type.wrongSize ?? 0) <= 0) return undefined
+  const [expected, actual] = [`${findFixedSize(type.oid)} bytes`, `${type.wrongSize} bytes`]
+  const summary = `column ${name} is described with the wrong size of its type`
+  const facts = { name, type: typeName(type), expected, actual }
+  return buildDifference('type', { code: 'wrong-type-size', summary, facts }, [expected, actual])
 }
 
 /** Compares the names in the header line of a COPY. */

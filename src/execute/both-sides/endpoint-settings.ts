@@ -97,12 +97,31 @@ export function describeSettingDifferences(
   return [...RESULT_SETTINGS, ...ROW_ORDER_SETTINGS].flatMap((name) => {
     const [left, right] = [reference.settings?.get(name), subject.settings?.get(name)]
     if (left === undefined || right === undefined) return []
-    if (normalizeSettingValue(left) === normalizeSettingValue(right)) return []
+    if (isSameValue(left, right)) return []
     const fact = `the setting ${name} is "${left}" on the reference and "${right}" on the subject`
     return ROW_ORDER_SETTINGS.some((quiet) => quiet === name)
       ? `${fact}; it only selects among valid results`
       : `warning: ${fact}; results that depend on it are reported as mismatches`
   })
+}
+
+export type SettingValues = Readonly<Record<string, string>>
+
+/** The subject's settings that change results and differ from the reference's. Every session sets its own time zone. */
+export function listOwnSettings(
+  reference: EndpointSettings,
+  subject: EndpointSettings,
+): SettingValues {
+  const own = RESULT_SETTINGS.flatMap((name) => {
+    const [left, right] = [reference.settings?.get(name), subject.settings?.get(name)]
+    const differs = left !== undefined && right !== undefined && !isSameValue(left, right)
+    return differs && name !== 'timezone' ? [[name, right] as const] : []
+  })
+  return Object.fromEntries(own)
+}
+
+function isSameValue(one: string, other: string): boolean {
+  return normalizeSettingValue(one) === normalizeSettingValue(other)
 }
 
 export function usesUtc(side: EndpointSettings | undefined): boolean {

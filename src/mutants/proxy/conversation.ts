@@ -153,6 +153,7 @@ export class Conversation implements ProxiedConnection {
       return this.startUp()
     }
     if (code !== CANCEL) this.intercept = await this.options.fault()
+    if (this.intercept?.accepts?.(packet.body) === false) this.hangUp()
     this.server = await this.connectToServer(code === CANCEL)
     this.server.write(serializeMessage(packet))
     if (code !== CANCEL) return true

@@ -6,6 +6,8 @@ export interface Interceptor {
   (request: ClientRequest, connection: ProxiedConnection): Promise<readonly WireMessage[]>
   /** Whether the client gets a message that answers no request, such as those of the login. Default: yes. */
   readonly forwards?: (message: WireMessage) => boolean
+  /** Whether the connection stays open after this startup message. Default: yes. */
+  readonly accepts?: (startup: Buffer) => boolean
 }
 
 /** What a fault knows about its server. */

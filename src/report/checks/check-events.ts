@@ -53,6 +53,8 @@ export const checksStarted = z.object({
   /** The number of cases that this process has to check, if it is fixed. */
   cases: count.optional(),
   shard: count.optional(),
+  /** A sentence for each setting of the server that differs from the recorded one. */
+  changedSettings: z.array(z.string()).readonly().optional(),
 })
 
 export const caseChecked = z.object({
@@ -61,6 +63,8 @@ export const caseChecked = z.object({
   index: count,
   name: z.string(),
   counts: countsSchema,
+  /** The number of queries that only the server can run, and that have a snapshot. */
+  answers: count.optional(),
   /** The first changes of each kind. */
   changes: z.array(changeSchema).readonly(),
 })

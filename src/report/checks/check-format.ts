@@ -10,6 +10,7 @@ import { type CheckSummary, hasFailed } from './check-summary.js'
 export function formatCheckVerdict(checks: CheckSummary): string {
   const { mode, counts, cases, death, source } = checks
   if (mode === 'update') return `recorded the expectations in ${source}`
+  if (checks.changedSettings) return escapeInvisible(checks.changedSettings.join('; '))
   const regressed = cases.filter((one) => one.counts.regression > 0).length
   if (regressed > 0)
     return `${pluralize(counts.regression, 'check')} regressed in ${pluralize(regressed, 'case')}`
@@ -60,6 +61,8 @@ export function suggestNextStep(checks: CheckSummary): string | undefined {
   const { mode, source, counts } = checks
   if (mode === 'update') return `review and commit ${source}`
   if (mode === 'baseline') return hasFailed(checks) ? 'fix the regressions' : undefined
+  if (checks.changedSettings)
+    return 'restore the setting, or record the suite again with check --update'
   if (checks.death !== undefined) return 'look for the cause in the server log'
   if (counts.regression > 0)
     return 'fix the regressions and run check --last-failed, or accept them with check --last-failed --update'

@@ -39,6 +39,7 @@ export function summarizeChecks(events: readonly RunEvent[]) {
     ),
     counts: Object.fromEntries(totals) as CheckCounts,
     cases,
+    changedSettings: starts.find((one) => one.changedSettings)?.changedSettings,
     death: events.find((event) => event.type === 'subject-died')?.reason,
   }
 }
@@ -53,7 +54,8 @@ export function countFailing(counts: CheckCounts, { mode, isStrict }: CheckSumma
 }
 
 export function hasFailed(checks: CheckSummary): boolean {
-  return checks.death !== undefined || countFailing(checks.counts, checks) > 0
+  const { death, changedSettings, counts } = checks
+  return (changedSettings ?? death) !== undefined || countFailing(counts, checks) > 0
 }
 
 /** Exit code 0 requires a verdict for every case of a suite, and statements that succeeded on both sides. */
@@ -80,8 +82,10 @@ export function listCheckClaims(
       asked: totals.statements,
       verified: totals.executedOnBoth,
       because: 'they were skipped, or failed on at least one side',
-      // A single case may consist only of statements that must fail.
-      ...(isPartial && counts.passed > 0 && { isOptional: true }),
+      // A single case may consist only of statements that must fail, and a suite of queries that only the server can run.
+      ...(((isPartial && counts.passed > 0) || cases.some((one) => one.answers)) && {
+        isOptional: true,
+      }),
     },
   ]
 }

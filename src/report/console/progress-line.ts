@@ -26,6 +26,10 @@ export function formatProgressLine(state: LiveState, elapsedMs: number): string 
     state.seen.size > findings.size && `${formatCount(state.seen.size - findings.size)} to triage`,
     unconfirmed > 0 && `${formatCount(unconfirmed)} not reproduced`,
   ].filter(Boolean)
-  const activity = lastActivity && `; ${clip(collapseToOneLine(lastActivity), ACTIVITY_LENGTH_MAX)}`
-  return `[${formatDuration(elapsedMs)}] ${counts.join(', ')}${activity}`
+  const activity = lastActivity ? [clip(collapseToOneLine(lastActivity), ACTIVITY_LENGTH_MAX)] : []
+  // The end of the line may be cut off, and a suite's position says more than its counts.
+  const parts = state.checkMode
+    ? [...activity, counts.join(', ')]
+    : [counts.join(', '), ...activity]
+  return `[${formatDuration(elapsedMs)}] ${parts.join('; ')}`
 }

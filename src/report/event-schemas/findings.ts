@@ -98,6 +98,8 @@ export const findingClosed = z.object({
   variations: listOf(
     z.object({ name: z.string(), phrase: z.string(), kinds: listOf(z.string()) }),
   ).optional(),
+  /** Set if any statement fails in this form of request, which is a `@delivery` line. */
+  request: z.object({ form: z.string(), response: z.string() }).optional(),
   /** Only in older logs: the title of a regression. */
   headline: z.string().optional(),
   /** For a regression: the arguments of `check` that run its case again. */

@@ -99,6 +99,7 @@ const RENDERERS: Readonly<Partial<Record<MismatchCode, Renderer>>> = {
     resolvePgTypeName(actual) ?? actual,
   ]),
   'wrong-type-modifier': renderChange('wrong type modifier'),
+  'wrong-type-size': renderChange('wrong type size'),
   'lost-precision': ({ expected }) => ({
     problem: 'missing precision in the column type',
     detail: `expected ${expected}`,

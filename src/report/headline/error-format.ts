@@ -39,6 +39,7 @@ function describeLostConnection(finding: TypedFinding): Sentences {
   const isCrash =
     hasDied || (mismatch.actual.kind === 'unknown' && mismatch.actual.reason === 'crash')
   const lost = isCrash ? 'the server crashes' : 'the server closes the connection'
+  if (finding.request) return describeStatement(finding, (name) => `${lost} at ${name}`)
   if (mismatch.facts.inFlight)
     return [`${lost} with ${mismatch.facts.inFlight.length} statements in flight`]
   if (steps.length === 1 && steps[0]?.text === LIVENESS_CHECK)

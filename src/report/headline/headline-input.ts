@@ -17,6 +17,7 @@ export interface HeadlineInput extends Diagnosed {
   /** The kinds of statement that had the same symptom. */
   readonly seenAt?: readonly string[]
   readonly write?: EventOf<'finding-closed'>['write']
+  readonly request?: EventOf<'finding-closed'>['request']
   readonly rewritten?: string
   readonly status?: string
   readonly observed?: string

@@ -44,6 +44,7 @@ export function describeStatement(
   finding: TypedFinding,
   build: (name: string, after: string) => string | undefined,
 ): Sentences {
+  if (finding.request) return [build(nameRequest(finding.request.form), '')]
   const step = getMismatchStep(finding) ?? (finding.statement && { text: finding.statement })
   const [sql = 'a statement', general = sql] = step ? nameStatement(step) : []
   const { sighting } = finding
@@ -54,6 +55,30 @@ export function describeStatement(
   const names = [sql, ...typed, general]
   return [...describePrecondition(finding), ''].flatMap((after) =>
     names.map((name) => build(name, after)),
+  )
+}
+
+/** A form has only what its failure needs, so its rarest part names it. */
+const REQUEST_NAMES: readonly (readonly [form: RegExp, name: string])[] = [
+  [/messages=\w*H/, 'any request with a Flush'],
+  [/messages=\w*S/, 'any Sync before Execute'],
+  [/^prepared.* (?:messages=PD|describe)/, 'Describe of a named statement'],
+  [/ (?:messages=PD|describe)/, 'Describe of a statement'],
+  [/messages=B/, 'any reuse of a named statement'],
+  [/messages=[^D ]*(?: |$)/, 'any Execute without Describe'],
+  [/fetch=/, 'any row limit'],
+  [/results=binary/, 'any request for binary results'],
+  [/params=binary/, 'any binary parameter'],
+  [/parameters/, 'any statement with parameters'],
+  [/^prepared/, 'any named statement'],
+  [/^pipeline/, 'any pipeline'],
+  [/^copy/, 'any COPY TO STDOUT'],
+]
+
+function nameRequest(form: string): string {
+  return (
+    REQUEST_NAMES.find(([pattern]) => pattern.test(form))?.[1] ??
+    'any statement in the extended protocol'
   )
 }
 

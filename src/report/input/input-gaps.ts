@@ -75,6 +75,9 @@ const WORDING: Readonly<Record<InputGap['kind'], MissingEvidence>> = {
   },
 }
 
+const ALLOW_FUNCTION =
+  'if the function is harmless, allow it with --unprotected <database>; check then records its answer'
+
 export function formatGap(gap: InputGap): string {
   return escapeInvisible(`${WORDING[gap.kind].reason}: ${formatFailure(gap)}`)
 }
@@ -95,6 +98,6 @@ export function listInputGaps({ gaps, statements }: InputSummary): readonly RunG
     what: gap.file,
     because: formatGap(gap),
     count: 1,
-    next: WORDING[gap.kind].next,
+    next: /side effects of the function/.test(gap.error) ? ALLOW_FUNCTION : WORDING[gap.kind].next,
   }))
 }

@@ -70,7 +70,7 @@ export async function openDuckDBSide(
     around.onIncident(buildNote(around.role, detail))
   }
   const library = await ensureDuckDBLibrary(spec, around)
-  const allSettings = { threads: String(threads), ...settings }
+  const allSettings = { threads: String(threads), ...spec.settings, ...settings }
   const how = { settings: allSettings, label, library, storage: spec.storage }
   const target = await startDuckDBTarget(around.role, how, around)
   return {
@@ -156,7 +156,12 @@ export function createReferenceVariants(
       opened ??= ensureDuckDBLibrary(spec, around).then((library) =>
         startDuckDBTarget(
           `reference-${index + 2}`,
-          { ...how, library, storage: spec.storage },
+          {
+            ...how,
+            settings: { ...spec.settings, ...how.settings },
+            library,
+            storage: spec.storage,
+          },
           around,
         ),
       )

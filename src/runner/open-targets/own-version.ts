@@ -116,14 +116,15 @@ async function findNearestDuckDB(
  * from endpoint bugs.
  */
 export function createSameVersionReference(
-  within: EmbeddedDuckDB,
+  within: EmbeddedDuckDB & Pick<DuckDBSpec, 'settings'>,
   around: SideEnvironment,
 ): ReferenceVariant {
   const name = 'own-version'
+  const { storage, settings } = within
   const start = async () => {
     const { spec, missing } = await findMatchingDuckDB(within, around)
     if (!spec) throw new TargetLost(name, missing)
-    const { target } = await openDuckDBSide({ ...spec, storage: within.storage }, around)
+    const { target } = await openDuckDBSide({ ...spec, storage, settings }, around)
     return target
   }
   let opened: ReturnType<typeof start> | undefined

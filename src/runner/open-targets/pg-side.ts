@@ -6,7 +6,7 @@ import type { TargetSpec } from '../../config/target-spec.js'
 import { homeDirectory } from '../../core/files/home-directory.js'
 import { formatCommand } from '../../core/launcher.js'
 import type { Profile } from '../../core/profile.js'
-import { buildNote } from '../../report/note.js'
+import { buildNote, buildSkipNote } from '../../report/note.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import type { FilesDirectory } from '../../targets/binder.js'
 import type { EndpointCheck } from '../../targets/postgres-protocol/check-endpoint.js'
@@ -83,7 +83,8 @@ export async function openPgSide(
       scratch,
       skipsCancelProbe,
       commands: around.commands,
-      onNote: (detail: string) => around.onIncident(buildNote(spec.name, detail)),
+      onNote: (detail: string, isSkip = false) =>
+        around.onIncident((isSkip ? buildSkipNote : buildNote)(spec.name, detail)),
     }
     const end = begin()
     try {

@@ -5,6 +5,7 @@ import { getLoginTarget } from '../../config/settings.js'
 import type { SideSpecs } from '../../config/side-specs.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
+import { UsageError } from '../../core/errors.js'
 import type { InternalLoss } from '../../core/history.js'
 import type { Profile } from '../../core/profile.js'
 import type { ServerLog } from '../../core/server-report.js'
@@ -13,8 +14,11 @@ import { wrapWithOverrides } from '../../core/wrap.js'
 import { ServerWatch } from '../../execute/both-sides/controls/server-watch.js'
 import {
   describeSettingDifferences,
+  type EndpointSettings,
+  listOwnSettings,
   mergeFunctions,
   readEndpointSettings,
+  type SettingValues,
   usesUtc,
 } from '../../execute/both-sides/endpoint-settings.js'
 import { isStandalone } from '../../execute/both-sides/reference-crash.js'
@@ -43,6 +47,8 @@ export interface OpenedSides {
   /** The same reference with the baseline in place of the subject. */
   readonly baseline?: Sides
   readonly endpoints?: OpenedSide['endpoints']
+  /** The subject's settings that change results, and are not the reference's defaults. */
+  readonly serverSettings?: SettingValues
   /** Runs the `--restart` command if the subject needs it. */
   readonly restart?: RetryPolicy['restart']
   /** Returns the first connection that the subject lost outside a case's steps since the last call. */
@@ -92,9 +98,10 @@ export async function openSides(
   }
   const opener = new Opener(specs, onIncident, { ...care, onUnexpected })
   try {
-    const { left, right } = await opener.openBoth()
+    const { left, right, unstable, serverSettings } = await opener.alignSettings(
+      await opener.openBoth(),
+    )
     const [reference, subject] = [left.target, right.target]
-    const unstable = await opener.askBoth(reference, subject)
     // Since DuckDB 2.0, every error aborts the transaction. If only one side is 2.0, that
     // difference must be reported.
     const isSince2 = [reference, subject].every(
@@ -132,6 +139,7 @@ export async function openSides(
           },
         }),
       endpoints,
+      serverSettings,
       restart: restarter && endpoints && ((trouble) => restarter.restart(endpoints, trouble)),
       lanes: (count) => {
         // Server log entries are attributed to the running case, so --server-log allows only one worker.
@@ -387,24 +395,43 @@ class Opener {
     }
   }
 
-  /**
-   * Reads the settings that affect results from both sides, and reports each one that differs.
-   * Returns the unstable functions.
-   */
-  async askBoth(reference: Target, subject: Target): Promise<Profile['unstable']> {
-    const present = [reference, subject].filter((side) => !isAbsent(side.facts))
-    const facts = await Promise.all(
-      present.map((side) =>
-        readEndpointSettings(side, nextScope(), {
-          onNote: (detail) => this.report(buildNote(side.facts.name, detail)),
-        }),
-      ),
-    )
-    const [left, right] = facts
-    for (const detail of left && right ? describeSettingDifferences(left, right) : [])
-      this.report(buildNote(subject.facts.name, detail))
-    this.isUtc = usesUtc(left) && usesUtc(right)
-    return mergeFunctions(facts)
+  /** Gives the reference the server's settings that affect results, and reports each one that still differs. */
+  async alignSettings({ left: first, right }: BothOpened) {
+    const [initial, actual] = await Promise.all([
+      this.readSettings(first),
+      this.readSettings(right),
+    ])
+    // Between two versions of standalone DuckDB, another default is a change to report.
+    const isServer = !isStandalone({ target: right.target.facts })
+    const serverSettings = isServer ? listOwnSettings(initial, actual) : {}
+    const left = await this.reopenReference(first, this.specs.recordedSettings ?? serverSettings)
+    const expected = left === first ? initial : await this.readSettings(left)
+    for (const detail of describeSettingDifferences(expected, actual))
+      this.report(buildNote(right.target.facts.name, detail))
+    this.isUtc = usesUtc(expected) && usesUtc(actual)
+    this.both = { left, right }
+    return { left, right, serverSettings, unstable: mergeFunctions([expected, actual]) }
+  }
+
+  private async readSettings({ target }: OpenedSide): Promise<EndpointSettings> {
+    if (isAbsent(target.facts)) return { functions: undefined, settings: undefined }
+    const onNote = (detail: string): void => this.report(buildNote(target.facts.name, detail))
+    return readEndpointSettings(target, nextScope(), { onNote })
+  }
+
+  /** Returns the open reference if it needs no settings, or cannot take them. */
+  private async reopenReference(open: OpenedSide, settings: SettingValues): Promise<OpenedSide> {
+    const assignments = Object.entries(settings).map(([name, value]) => `${name}=${value}`)
+    if (this.reference.kind !== 'duckdb' || assignments.length === 0) return open
+    const spec = { ...this.reference, settings }
+    const reopened = await this.openLogged(spec, 'reference').catch((error: unknown) => {
+      if (!(error instanceof UsageError)) throw error
+    })
+    if (!reopened) return open
+    this.reference = spec
+    this.report(buildNote(spec.name, `it takes the server's settings: ${assignments.join(', ')}`))
+    await open.target.close()
+    return reopened
   }
 
   /** Only a DuckDB that goldeneye starts as the reference can be run with other settings. */
@@ -414,7 +441,7 @@ class Opener {
     const { createReferenceVariants: doubters } = await import('./duckdb-side.js')
     this.perturbed ??=
       reference.kind === 'duckdb'
-        ? [...doubters(reference, this.around('reference')), ...(await this.ownVersion())]
+        ? [...doubters(reference, this.around('reference')), ...(await this.ownVersion(reference))]
         : this.listCatalogVariants()
     return this.perturbed
   }
@@ -438,12 +465,12 @@ class Opener {
    * The `own-version` variant. Needed only if the user chose a reference version that differs from
    * the endpoint's.
    */
-  private async ownVersion(): Promise<readonly ReferenceVariant[]> {
+  private async ownVersion({ settings }: DuckDBSpec): Promise<readonly ReferenceVariant[]> {
     const { left, right } = this.both ?? {}
     if (!right?.duckdb || this.specs.isReferenceOpen) return []
     if (left?.target.facts.duckdb === right.duckdb.version) return []
     const { createSameVersionReference: ownVersion } = await import('./own-version.js')
-    return [ownVersion(right.duckdb, this.around('own-version'))]
+    return [ownVersion({ ...right.duckdb, settings }, this.around('own-version'))]
   }
 
   /** Closes everything in reverse order of opening, then throws the first error, if any. */

@@ -160,6 +160,7 @@ export class DuckDBTarget implements Target {
   private starting: Promise<void> | undefined
   private renewing: Promise<void> | undefined
   private sessionCount = 0
+  private isClosed = false
   /** Set when a scope could not be cleaned; the next renewal then always makes a fresh instance. */
   private mustRenew = false
 
@@ -298,6 +299,8 @@ export class DuckDBTarget implements Target {
   }
 
   async close(): Promise<void> {
+    if (this.isClosed) return
+    this.isClosed = true
     await this.child.close('the target was closed')
     for (const { binder } of this.scopes.values()) binder.removeDirectories()
     this.statementLog.close()

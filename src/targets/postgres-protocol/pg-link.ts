@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import type { Expected } from '../../core/expected-failure.js'
+import type { Expected, UnexpectedFailure } from '../../core/expected-failure.js'
 import { lateAnswer, type Outcome, type Unknown, type Violation } from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
 import { type Statement, statement as toStatement } from '../../core/statement.js'
@@ -179,23 +179,22 @@ export class PgLink {
     const address = formatAddress(this.settings)
     const last = reply.outcomes.at(-1)
     const isJudged = failure !== undefined || limits.expects.includes('anything')
-    if (last?.kind !== 'unknown') firstUnanswered.delete(address)
-    else if (
-      isJudged &&
-      last.isSent !== false &&
-      firstUnanswered.getOrInsert(address, text) !== text
-    )
-      return
+    const statements = limits.statements ?? [toStatement(text)]
+    if (last?.kind !== 'unknown') {
+      firstUnanswered.delete(address)
+      toleratedSilences.delete(address)
+    } else if (last.isSent !== false) {
+      if (isJudged && firstUnanswered.getOrInsert(address, text) !== text) return
+      if (!isJudged && last.reason === 'timeout')
+        toleratedSilences.getOrInsert(address, { statements, outcome: last })
+    }
     if (!failure) return
     const crash = await detectInvalidation(failure, async (sql) => {
       const next = await this.runAlone({ text: sql, delivery: 'simple', parameters: [] }, limits)
       return next.outcomes.at(-1) ?? failure
     })
     if (crash?.isSent === false) return
-    onUnexpected({
-      statements: limits.statements ?? [toStatement(text)],
-      outcome: crash ?? failure,
-    })
+    onUnexpected(toleratedSilences.get(address) ?? { statements, outcome: crash ?? failure })
   }
 
   private async runAlone(statement: WireStatement, limits: RunLimits): Promise<WireReply> {
@@ -326,6 +325,9 @@ export class PgLink {
  * again, a different request without a response only shows that it is still down.
  */
 const firstUnanswered = new Map<string, string>()
+
+/** For each address: a request that was allowed to get no response. If no later one gets any, it has blocked the server. */
+const toleratedSilences = new Map<string, UnexpectedFailure>()
 
 /** Stands for a login in a case, whose session has to log in to send it. */
 const AFTER_LOGIN = "SELECT 'logged in'"

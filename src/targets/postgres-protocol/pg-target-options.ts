@@ -47,7 +47,8 @@ export interface PgTargetOptions {
   /** How statements without rows are sent, as a suite has recorded it. By default, a probe decides. */
   readonly commands?: 'as-planned' | 'extended'
   /** Called with a description of each failure that the probe retried. */
-  readonly onNote?: (detail: string) => void
+  /** `isLasting` is set for a limitation that every command would meet. */
+  readonly onNote?: (detail: string, isLasting?: boolean) => void
 }
 
 /** The options, plus what was learned from the endpoint. */

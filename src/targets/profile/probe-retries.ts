@@ -44,7 +44,7 @@ export class ProbeRetries {
   private readonly lasting = new Set<string>()
 
   constructor(
-    private readonly onNote: (detail: string) => void = () => undefined,
+    private readonly onNote: (detail: string, isLasting?: boolean) => void = () => undefined,
     private readonly over?: AbortSignal,
   ) {}
 
@@ -71,7 +71,7 @@ export class ProbeRetries {
       const key = failed.outcome.kind === 'error' ? `${failed.outcome.sqlstate}` : 'closed'
       const pauseMs = (this.lasting.has(key) ? PAUSES_MS.slice(0, 1) : PAUSES_MS)[retries++]
       if (pauseMs === undefined || this.over?.aborted) {
-        if (!this.lasting.has(key)) this.onNote(describe(failed, 'also when it was retried'))
+        if (!this.lasting.has(key)) this.onNote(describe(failed, 'also when it was retried'), true)
         this.lasting.add(key)
         return { result, persists: true }
       }

@@ -15,7 +15,7 @@ import type { StaleResultBug } from './stale-answers.js'
 
 /**
  * A special case of triage. Each method is a stage of `triageMismatch`. Known differences with
- * `cause=` and `after=` depend on the existing ones; don't add more.
+ * `cause=` and `after=` depend on the existing ones. Prefer a general experiment to a new diagnosis.
  */
 export interface Explanation {
   /** Before reduction: reports the mismatch in its own way, or returns undefined to pass it on. */

@@ -10,6 +10,7 @@ import { earlierWrite } from './earlier-write.js'
 import { type Explanation, retryUntilReachable } from './explanation.js'
 import { attachVariations } from './needed-variations.js'
 import { ownSteps } from './own-steps.js'
+import { requestCause } from './request-cause.js'
 import { staleResult } from './stale-result.js'
 import { blameCheckQueryIfWrong } from './wrong-check.js'
 import { attachWrongWrite } from './wrong-write.js'
@@ -18,6 +19,11 @@ import { attachWrongWrite } from './wrong-write.js'
 const regression: Explanation = {
   async explain({ waiting, found, context, investigation }) {
     if (waiting.difference.regressionGroup === undefined) return undefined
+    const { origin: from, sides } = context
+    if (waiting.difference.isMissingCheck) {
+      const seen = { observed: 'in every run of its case', isRecurring: true }
+      return { cause: context.conclude(waiting, buildUnreduced(waiting, { from, sides, ...seen })) }
+    }
     // The check has decided the verdict, so even the confirmation is part of the budget.
     const result = await spendBudget(investigation, async (settings) => {
       const how = { ...investigation, settings, oracles: [found.oracle] }
@@ -25,7 +31,6 @@ const regression: Explanation = {
       const search = { sides: context.sides, investigation: how }
       return one.kind === 'finding' ? attachWrongWrite(one, search) : one
     })
-    const { origin: from, sides } = context
     const named =
       result?.kind === 'finding'
         ? await attachVariations(result, { found, sides, investigation })
@@ -69,6 +74,7 @@ export const EXPLANATIONS: readonly Explanation[] = [
   regression,
   narrowedKnown,
   delayedCrash,
+  requestCause,
   concurrentClients,
   ownSteps,
   knownCause,

@@ -22,6 +22,10 @@ export interface CaseDifference {
    * regressions of the same group. Its oracle reports only mismatches that still show it.
    */
   readonly regressionGroup?: string
+  /** The regression is a recorded check that no longer executes. No oracle reports it, so it cannot be reduced. */
+  readonly isMissingCheck?: boolean
+  /** An experiment has shown that any statement fails like this in the form of `key.request`. */
+  readonly isAboutRequest?: true
   /** For a read in a smoke check, the kind of write that it verifies. It repeats only reads after the same kind. */
   readonly verifiedWrite?: string
   /** The statement has a wrong response, and the final state shows that it also left wrong rows. */

@@ -60,8 +60,9 @@ export function buildFindingEvents(
       ...(conclusion.observed !== undefined && { observed: conclusion.observed }),
       ...(conclusion.isServerLost && { isServerLost: true }),
       ...(conclusion.isRecurring && { isRecurring: true }),
-      ...(where.combinations && { combinations: where.combinations }),
+      ...(where.combinations && !conclusion.request && { combinations: where.combinations }),
       ...(conclusion.variations && { variations: conclusion.variations }),
+      ...(conclusion.request && { request: conclusion.request }),
       case: printCase({
         ...conclusion.case,
         plan: dropMarks(unlabelCombinations(conclusion.case.plan)),
@@ -112,7 +113,17 @@ function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
 function buildMatchKeyFields({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
   const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: readAs })
-  const { oracle: _, kind, missing, operations, suspects, programs, writes, ...fields } = sighting
+  const {
+    oracle: _,
+    kind,
+    missing,
+    operations,
+    suspects,
+    programs,
+    writes,
+    request,
+    ...fields
+  } = sighting
   return fields
 }
 

@@ -1,4 +1,5 @@
 import type { Case } from '../../core/case.js'
+import type { RequestFailure } from '../../core/known.js'
 import type { DataEffect } from '../../core/mismatch-code.js'
 import type { CaseId, Plan } from '../../core/plan.js'
 import type { NeededVariation } from '../../core/statement.js'
@@ -50,6 +51,8 @@ export interface Finding extends Omit<ReproductionCounts, 'last'>, Partial<Obser
   /** Set if the mismatch only exposes wrong rows that a step of the reduced case left in a table. */
   readonly write?: WrongRows
   readonly variations?: readonly NeededVariation[]
+  /** Set if any statement fails in this form of request. */
+  readonly request?: RequestFailure
 }
 
 /** The first step after which a table has wrong rows, and how they differ. */

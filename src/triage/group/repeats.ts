@@ -1,4 +1,5 @@
 import { parseCase } from '../../cases/case-file.js'
+import type { RequestFailure } from '../../core/known.js'
 import type { DataEffect } from '../../core/mismatch-code.js'
 import { listOwnSteps, type Plan } from '../../core/plan.js'
 import { FAULTS } from '../../core/symptom.js'
@@ -13,6 +14,7 @@ import {
   type DifferenceKey,
   isSystematicMismatch,
 } from './identity/difference-key.js'
+import { hasRequestFailure } from './identity/request-failure.js'
 import { moveToBlamedStep } from './identity/signature.js'
 import { listWriteNames, WriteKind } from './identity/write-kind.js'
 
@@ -67,6 +69,7 @@ interface ReducedFinding {
   readonly isMinimal: boolean
   /** Set if the finding does not fail the run. */
   readonly elsewhere?: string
+  readonly request?: RequestFailure
 }
 
 /** A finding whose wrong write an experiment has confirmed. */
@@ -83,6 +86,7 @@ export class Repeats {
   private readonly bySymptom = new Map<string, (ReducedFinding & { needs: readonly string[] })[]>()
   /** The findings whose oracle lists operations. Their symptom alone does not identify them. */
   private readonly withOperations: ReducedFinding[] = []
+  private readonly ofRequests: ReducedFinding[] = []
   readonly writes: ReportedWrite[] = []
   /** The fingerprints of reads of wrong data, without what may have written it. */
   private readonly reads = new Set<string>()
@@ -160,6 +164,7 @@ export class Repeats {
   addReduced(member: ReducedFinding): void {
     const { key, plan, isMinimal, elsewhere } = member
     if (key.operations) this.withOperations.push(member)
+    if (member.request) this.ofRequests.push(member)
     // A finding that does not fail the run must not excuse other statements.
     if (!isMinimal || plan.steps.length > 1 || elsewhere !== undefined) return
     const others = this.bySymptom.get(buildSymptomKey(key)) ?? []
@@ -182,7 +187,7 @@ export class Repeats {
       const kind = mismatch.mismatch as MismatchKind
       const key = { ...sighting, oracle: header.oracle ?? '', kind }
       const elsewhere = describeExternalBlame(event)
-      this.addReduced({ id, key, plan, isMinimal, elsewhere })
+      this.addReduced({ id, key, plan, isMinimal, elsewhere, request: event.request })
       if (event.write?.effect && !elsewhere) this.addWrite({ id, plan, isMinimal }, event.write)
     }
   }
@@ -203,6 +208,10 @@ export class Repeats {
     // A finding with the same response and right rows must not hide a lost write.
     if (difference.leavesWrongRows) return this.byKey.get(buildMismatchFingerprint(difference))
     const same =
+      this.ofRequests.findLast(
+        (one) =>
+          one.request && one.key.lost === key.lost && hasRequestFailure(key.request, one.request),
+      )?.id ??
       this.byKey.get(buildMismatchFingerprint(difference)) ??
       this.byKey.get(buildSymptomKey(key)) ??
       this.withOperations.find(

@@ -121,7 +121,8 @@ const MODIFIER_HEADER = 4
 function createNumericCheck({ oid, modifier }: ColumnType): MisreadCheck {
   const scale = modifier < MODIFIER_HEADER ? undefined : (modifier - MODIFIER_HEADER) & 0x7ff
   const fraction = scale === undefined ? '(?:\\.\\d+)?' : scale === 0 ? '' : `\\.\\d{${scale}}`
-  const right = new RegExp(`^(?:-?\\d+${fraction}|NaN|-?Infinity)$`)
+  // DuckDB omits the zero before the point if the type has no digit there, and every client reads that.
+  const right = new RegExp(`^(?:-?(?=\\.?\\d)\\d*${fraction}|NaN|-?Infinity)$`)
   const wanted =
     scale !== undefined && `PostgreSQL sends ${formatDigitCount(scale)} after the point`
   return createPatternCheck(right, (text) => {

@@ -161,6 +161,23 @@ export function mapNamesToOids(...names: readonly DuckName[]): Readonly<Record<s
   return Object.fromEntries(names.map((name) => [name, COUNTERPARTS.get(name)?.oid ?? 0]))
 }
 
+/** The bytes of PostgreSQL's types of a fixed size. A RowDescription has -1 for the others. */
+export const TYPE_SIZES: Readonly<Partial<Record<PgKind, number>>> = {
+  bool: 1,
+  int2: 2,
+  int4: 4,
+  int8: 8,
+  float4: 4,
+  float8: 8,
+  uuid: 16,
+  date: 4,
+  time: 8,
+  timetz: 12,
+  timestamp: 8,
+  timestamptz: 8,
+  interval: 16,
+}
+
 /** The type that an OID identifies: a scalar type, or an array of one. */
 export interface OidType {
   readonly kind: PgKind
@@ -198,4 +215,9 @@ const CREATED_OID_MIN = 16_384
 /** Whether a type was created on the server, as an ENUM is in PostgreSQL. */
 export function isCreatedType(oid: number): boolean {
   return oid >= CREATED_OID_MIN
+}
+
+export function findFixedSize(oid: number): number | undefined {
+  const type = BY_OID.get(oid)
+  return type && !type.isArray ? TYPE_SIZES[type.kind] : undefined
 }

@@ -1,4 +1,5 @@
 import type { Column, TransactionStatus } from '../../core/outcome.js'
+import { findFixedSize } from '../../values/types/sql-types.js'
 import { type BufferedMessage, formatMessageType } from './frame-reader.js'
 import { MessageReader } from './message-reader.js'
 
@@ -102,11 +103,12 @@ function readColumn(reader: MessageReader): Column {
   reader.uint32() // OID of the table.
   reader.int16() // Number of the column in the table.
   const oid = reader.uint32()
-  reader.int16() // Size of the type.
+  const size = reader.int16()
   const modifier = reader.int32()
   const format = reader.int16()
   if (format !== 0 && format !== 1) throw reader.violation(`names a format ${format}`)
-  const type = { kind: 'pg', oid, modifier } as const
+  const isWrong = size !== (findFixedSize(oid) ?? size)
+  const type = { kind: 'pg', oid, modifier, ...(isWrong && { wrongSize: size }) } as const
   return { name, type: format === 1 ? { ...type, format: 'binary' } : type }
 }
 

@@ -1,5 +1,10 @@
 /** The bytes of protocol tests: valid messages, and invalid variations of them. */
-import type { InvalidMessageName, InvalidTest, ValidTestName } from '../../core/protocol-test.js'
+import type {
+  InvalidMessageName,
+  InvalidTest,
+  LoginTestName,
+  ValidTestName,
+} from '../../core/protocol-test.js'
 
 /**
  * All SQL that protocol tests send. Each text is a query without a table, and so is every part of
@@ -91,11 +96,12 @@ const [PARSE, BIND, DESCRIBE, EXECUTE] = [parse(), bind(), describe('P'), execut
 const SYNC = message('S')
 
 export const MARKER_QUERY = message('Q', text(TEST_SQL.marker))
+export const ZONE_QUERY = message('Q', text("SELECT current_setting('TimeZone')"))
 export const TERMINATE = message('X')
 
 /** Only unnamed statements and portals are created, so that nothing stays on a pooled connection. */
 export const VALID_MESSAGES: Readonly<
-  Record<Exclude<ValidTestName, 'gss-request'>, readonly Buffer[]>
+  Record<Exclude<ValidTestName, 'gss-request' | LoginTestName>, readonly Buffer[]>
 > = {
   'close-statement': [PARSE, BIND, DESCRIBE, EXECUTE, close('S'), SYNC],
   'close-portal': [PARSE, BIND, DESCRIBE, EXECUTE, close('P'), SYNC],

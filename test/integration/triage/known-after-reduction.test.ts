@@ -75,7 +75,7 @@ const SMALLER = 1
 const NOTHING_KNOWN = new KnownDifferences([])
 
 function accept({ kind, ...more }: DifferenceKey, name: string) {
-  return accepted(printMatch({ kinds: [kind], ...more }), name)
+  return accepted(printMatch({ kinds: [kind], ...more, request: undefined }), name)
 }
 
 const wrongInteger = wrongCells('INTEGER', (cell) => `${cell}0`)

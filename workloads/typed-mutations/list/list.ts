@@ -8,6 +8,7 @@ import { listFileCases } from '../stored/list.js'
 import { drawWalk } from '../walk/walk.js'
 import { listSessionValues, listVolatileValues } from './input-combinations.js'
 import { listClauses } from './inventory/clauses.js'
+import { listFailingBatches } from './inventory/failing-batches.js'
 import { listLargeValues } from './inventory/large-values.js'
 import { listRareMessages } from './inventory/messages.js'
 import { listTypeWays } from './inventory/type-ways.js'
@@ -44,6 +45,7 @@ const INVENTORY: readonly ListFamily[] = [
   listTypeWays,
   listLargeValues,
   listRareMessages,
+  listFailingBatches,
 ]
 
 export function defineList(

@@ -1,15 +1,21 @@
 import { isShapePart } from '../../../compare/table-columns.js'
+import { getShownSql } from '../../../core/catalog-query.js'
 import { clipLine } from '../../../core/clip.js'
 import { buildGap, type Gap, type GapExtent } from '../../../core/gap.js'
-import { statementAt } from '../../../core/plan.js'
 import { isDataMismatch } from '../../../core/severity.js'
 import { CHANGE_KINDS, type CheckChange } from '../../../report/checks/check-events.js'
 import type { EventBody } from '../../../report/events.js'
-import { type CheckLocation, formatCheckId, getAspect, parseStepIndex } from './check-result.js'
+import {
+  ANSWER,
+  type CheckLocation,
+  formatCheckId,
+  getAspect,
+  parseStepIndex,
+} from './check-result.js'
 import type { Change } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { describeFailure, type Expectations } from './expectation.js'
-import { describeWorseAnswer } from './held-answers.js'
+import { describeLostCheck } from './held-answers.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
 /** Maximum number of checks of each kind that a case's event lists. The counts are always complete. */
@@ -37,7 +43,7 @@ export function listChanges(
       return `previously ${expectations.get(formatCheckId(change))?.note ?? 'failed'}`
     if (change.result?.failure) return describeFailure(change.result.failure)
     if (change.result) return 'the answer differs from its snapshot'
-    return describeWorseAnswer(change) ?? 'no longer executes'
+    return describeLostCheck(change)
   }
   return changes
     .toSorted((one, other) => Number(!one.result) - Number(!other.result))
@@ -77,7 +83,7 @@ export function describeCheckedCase(
   { failed: executed, changes, unverified, nondeterministic }: CheckedResults,
 ): EventBody {
   const locate = (check: CheckLocation) => {
-    const sql = statementAt(plan, parseStepIndex(check))?.sql
+    const sql = getShownSql(plan, parseStepIndex(check)) || undefined
     return { check: formatCheckId(check), sql: sql && clipLine(sql, SQL_LENGTH_MAX) }
   }
   const byKind = Map.groupBy(changes, ({ kind }) => kind as string)
@@ -95,6 +101,7 @@ export function describeCheckedCase(
   const changedIds = new Set(changes.map(formatCheckId))
   const failed = [...executed.keys()].filter((key) => executed.get(key))
   const count = (kind: Change['kind']): number => byKind.get(kind)?.length ?? 0
+  const answers = [...expectations.values()].filter((one) => one.name === ANSWER).length
   const counts = {
     passed: executed.size - failed.length,
     failedAsExpected: failed.filter((key) => !changedIds.has(key)).length,
@@ -116,5 +123,6 @@ export function describeCheckedCase(
     name,
     counts,
     changes: listed,
+    ...(answers > 0 && { answers }),
   }
 }

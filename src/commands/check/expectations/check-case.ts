@@ -1,6 +1,6 @@
 import { isTimeout } from '../../../core/outcome.js'
 import { abandonAttempt } from '../../../runner/cases/abandoned-attempt.js'
-import { type Change, compareResults, isRegression } from './compare.js'
+import { type Change, compareResults, dropUnreachedFixes, isRegression } from './compare.js'
 import { type CaseVerdict, compareEveryRun } from './compare-run.js'
 import { confirmChanges, type Verdicts } from './confirm-changes.js'
 import { markCutOff } from './cut-off.js'
@@ -52,7 +52,7 @@ export async function judgeRecordedCase(
   const seen: Change[] = []
   const onChanges = (changes: readonly Change[]) => seen.push(...changes.filter(isUnrecorded))
   const verdict = await judgeCase(first, { ...recorded, onChanges, confirmsFixes: true }, context)
-  return { ...verdict, changes: addUnrecorded(verdict.changes, seen) }
+  return { ...verdict, changes: addUnrecorded(dropUnreachedFixes(verdict.changes), seen) }
 }
 
 /** Decides which checks of a finished run have regressed. Nothing is reduced or grouped here. */

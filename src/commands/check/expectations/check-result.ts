@@ -49,6 +49,9 @@ export const JUDGED = 'judged'
 
 export const SNAPSHOT = 'snapshot'
 
+/** The snapshot of a query that only the server can run. Unlike that of a catalog query, it must not change. */
+export const ANSWER = 'answer'
+
 /** Listed only if it fails: a table that had to be compared within the case was not. */
 export const UNCHECKED = { section: 'state', name: 'unchecked' } as const
 

@@ -66,7 +66,13 @@ export async function checkSuite(
       const verdict = await judgeRecordedCase(run, { ...recorded, instability }, on)
       const elapsedMs = context.nowMs() - startedMs
       logs.get(given.lake ?? context)?.add(recorded, verdict, { elapsedMs })
-      for (const event of await listFileEvents(recorded, verdict.run.trial, on)) emit(event)
+      for (const event of await listFileEvents(
+        recorded,
+        verdict.run.trial,
+        on,
+        !recorded.isUnrecorded,
+      ))
+        emit(event)
       for (const event of listFaultClaims(recorded.name, verdict.run.trial)) emit(event)
       const detail = describeSlowdown(recorded, run.trial.evidence)
       if (detail) emit(buildNote(recorded.name, detail))

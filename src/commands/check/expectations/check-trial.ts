@@ -10,6 +10,7 @@ import type { Trial } from '../../../execute/both-sides/trial.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { buildDifferencePattern } from '../../../triage/group/identity/difference-pattern.js'
 import {
+  ANSWER,
   buildCheckMismatch,
   type CheckResult,
   type CheckResults,
@@ -62,7 +63,12 @@ export function checkTrial(
   )
   if (unchecked) results.set(formatCheckId(UNCHECKED), toUncheckedResult(unchecked))
   // Like any other check, these need a step that was compared.
-  const held = listHeldAnswers(evidence).filter(({ section }) => results.has(`${section} succeeds`))
+  const held = listHeldAnswers(evidence).filter(({ section, name }) =>
+    results.has(`${section} ${name === ANSWER ? 'outcome' : 'succeeds'}`),
+  )
+  const answered = new Set(held.flatMap(({ name, section }) => (name === ANSWER ? section : [])))
+  for (const [id, { section, failure }] of results)
+    if (answered.has(section) && failure?.mismatch.code === 'missing-error') results.delete(id)
   for (const check of [...held, ...listStartupChecks(evidence.plan, profile)])
     results.set(formatCheckId(check), check)
   return results

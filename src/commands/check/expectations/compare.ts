@@ -8,6 +8,7 @@ import type { MismatchKind } from '../../../core/verdict.js'
 import { rankUnusual } from '../../../values/ordinary.js'
 import { renameFailures, repeatsRecordedOutcome } from './broken-responses.js'
 import {
+  ANSWER,
   type CheckFailure,
   type CheckLocation,
   type CheckResult,
@@ -80,6 +81,19 @@ const BLOCKING_CHECKS: ReadonlyMap<string, MismatchKind> = new Map([
   ['outcome', 'outcome'],
 ])
 
+/** A failure may be gone only because a regression keeps its step from executing as it did. */
+export function dropUnreachedFixes(changes: readonly Change[]): readonly Change[] {
+  const locate = (one: Change): number => parseStepIndex(one) ?? Number.MAX_SAFE_INTEGER
+  const blockedAt = changes
+    .filter(
+      (one) =>
+        isRegression(one) &&
+        (!one.result || BLOCKING_CHECKS.has(one.name) || one.name.startsWith('other:protocol')),
+    )
+    .reduce((first, one) => Math.min(first, locate(one)), Infinity)
+  return changes.filter((one) => one.kind !== 'fixed' || locate(one) < blockedAt)
+}
+
 /** Whether a check executes for the first time because a more severe failure was fixed. */
 function isExposedByFix(result: CheckResult, fixes: readonly Change[]): boolean {
   const { failure, stepIndex } = result
@@ -116,7 +130,7 @@ function compareCheck(expectation: Expectation, result: CheckResult): Change[] {
   const { status, positions = [], sqlstate, note } = expectation
   const { failure } = result
   if (expectation.snapshot && expectation.snapshot !== result.snapshot)
-    return [toChange('changed', result)]
+    return [toChange(result.name === ANSWER ? 'regression' : 'changed', result)]
   if (!failure) return status === 'fail' ? [toChange('fixed', result)] : []
   const regress = (shown: CheckFailure, previous?: string): Change[] => [
     toChange('regression', { ...result, failure: previous ? addPrevious(shown, previous) : shown }),

@@ -4,6 +4,7 @@ import { endsSession } from '../../../core/history.js'
 import type { Plan } from '../../../core/plan.js'
 import { ServerWatch } from '../../../execute/both-sides/controls/server-watch.js'
 import type { CountedReason, EventBody } from '../../../report/events.js'
+import { formatDuration } from '../../../report/numbers.js'
 import { hasMishandledBatches, splitBatches } from '../../../runner/cases/single-statements.js'
 import { listSuiteBasics } from '../../../runner/events/basics-events.js'
 import { buildCaseFinishedEvent } from '../../../runner/events/case-events.js'
@@ -66,7 +67,7 @@ export async function recordSuite(
   const supported = createSupportedTrials(context, refusals)
   const forms = new PlannedForms(refusals)
   const started: (StartedPart & { readonly recorder: CaseRecorder })[] = []
-  await runPass(cases, `run 1 of ${runs}`, context, async (source) => {
+  await runPass(cases, { pass: `run 1 of ${runs}`, later: runs - 1 }, context, async (source) => {
     const earlier = journal?.find(source)
     const { parts, events } = earlier ?? (await startCase(source, { ...context, supported, forms }))
     if (!earlier) journal?.addCase(source, { parts, events })
@@ -78,8 +79,11 @@ export async function recordSuite(
     }
   })
   for (let run = 2; run <= runs; run += 1)
-    await runPass(started, `run ${run} of ${runs}`, context, ({ recorder }) =>
-      recorder.repeatUntil(run),
+    await runPass(
+      started,
+      { pass: `run ${run} of ${runs}`, later: runs - run },
+      context,
+      ({ recorder }) => recorder.repeatUntil(run),
     )
   const instability = new Instability()
   for (const { recorder } of started) instability.add(recorder.combine())
@@ -87,7 +91,7 @@ export async function recordSuite(
   const recorded: RecordedCase[] = []
   await runPass(
     started,
-    'repeating unstable checks',
+    { pass: 'repeating unstable checks' },
     context,
     async ({ recorder, changes: all, runs: [first], ...source }) => {
       if (context.runs === undefined) await recorder.repeatLuckyResults(instability)
@@ -112,18 +116,29 @@ export async function recordSuite(
   return recorded
 }
 
+interface Pass {
+  readonly pass: string
+  /** The number of passes over the same cases that follow it. */
+  readonly later?: number
+}
+
+const ESTIMATE_CASES_MIN = 5
+
 /** Throws Interrupted after a signal, because a partial suite must not replace the stored one. */
 async function runPass<Case extends { readonly name: string }>(
   cases: readonly Case[],
-  pass: string,
-  { signal, tell }: CheckContext,
+  { pass, later = 0 }: Pass,
+  { signal, tell, nowMs }: CheckContext,
   run: (one: Case) => Promise<void>,
 ): Promise<void> {
+  const startedMs = nowMs()
   const end = await runPipeline({
     source: cases.entries(),
     signal,
     run: ([at, one]) => {
-      tell?.(`${pass}, case ${at + 1} of ${cases.length}: ${one.name}`)
+      const leftMs = ((nowMs() - startedMs) / at) * (cases.length * (later + 1) - at)
+      const estimate = at < ESTIMATE_CASES_MIN ? '' : `, about ${formatDuration(leftMs)} left`
+      tell?.(`${pass}, case ${at + 1} of ${cases.length}: ${one.name}${estimate}`)
       return run(one)
     },
   })

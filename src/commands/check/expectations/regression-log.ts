@@ -89,7 +89,10 @@ export class RegressionLog {
     const { trial } = verdict.run
     const { evidence } = trial
     this.caseNames.set(buildCaseKey(from), name)
-    for (const { mismatch, group, oracle: oracleName } of listRegressions(verdict, profile)) {
+    for (const { mismatch, group, isMissing, oracle: oracleName } of listRegressions(
+      verdict,
+      profile,
+    )) {
       const whole = includeConsequences(
         oracles.find((one) => one.name === oracleName) ?? unanswered,
         mismatch,
@@ -103,6 +106,7 @@ export class RegressionLog {
         key,
         known: undefined,
         regressionGroup: group,
+        isMissingCheck: isMissing,
       }
       this.waiting.push({ difference, others: [], trial, from })
       if (this.groups.has(group)) continue

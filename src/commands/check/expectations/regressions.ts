@@ -6,22 +6,18 @@ import type { Evidence } from '../../../core/history.js'
 import type { Profile } from '../../../core/profile.js'
 import { type Mismatch, NODE_ORACLE } from '../../../core/verdict.js'
 import { getDisplayGroup } from '../../../report/display-group.js'
-import {
-  buildCheckMismatch,
-  formatCheckId,
-  isAnomaly,
-  isFatal,
-  parseStepIndex,
-} from './check-result.js'
+import { buildCheckMismatch, isAnomaly, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
-import { describeWorseAnswer } from './held-answers.js'
+import { describeLostCheck } from './held-answers.js'
 
 export interface Regression {
   readonly oracle: string
   readonly mismatch: Mismatch
   /** Regressions with the same group are reported as one. They have the same statement kind. */
   readonly group: string
+  /** A recorded check is missing, and nothing has failed in its place. */
+  readonly isMissing: boolean
 }
 
 /** Lists the regressions of a case that cannot be consequences of another. The verdict does not depend on this. */
@@ -35,7 +31,7 @@ export function listRegressions(
   profile: Profile,
 ): Regression[] {
   const regressed = changes.filter(isRegression)
-  const failed = regressed.filter(({ result }) => result)
+  const failed = regressed.filter(({ result }) => result?.failure)
   const shown =
     failed.length > 0 ? dropConsequences(failed, evidence, profile) : regressed.slice(0, 1)
   return shown.map((change) => {
@@ -44,7 +40,12 @@ export function listRegressions(
       isRegression: true,
     })
     const write = findLastWriteKind(evidence.plan, getObjectName(mismatch))
-    return { oracle: change.result?.oracle ?? 'differential', mismatch, group: `${group} ${write}` }
+    return {
+      oracle: change.result?.oracle ?? 'differential',
+      mismatch,
+      group: `${group} ${write}`,
+      isMissing: !change.result?.failure,
+    }
   })
 }
 
@@ -103,8 +104,8 @@ function getObjectName({ facts }: Mismatch): string {
   return (facts?.nodes && facts.name?.split('.').at(-1)) ?? ''
 }
 
+/** No oracle reports it, so it cannot be reduced. */
 function buildMissingCheck(change: Change): Mismatch {
-  const summary =
-    describeWorseAnswer(change) ?? `the check "${formatCheckId(change)}" no longer executes`
-  return buildCheckMismatch('outcome', summary, ['a result', 'none'], parseStepIndex(change))
+  const sides = ['as recorded', change.result ? 'another answer' : 'missing'] as const
+  return buildCheckMismatch('outcome', describeLostCheck(change), sides, parseStepIndex(change))
 }

@@ -1,4 +1,5 @@
 import type { CaseId, Plan } from '../../../core/plan.js'
+import type { SettingValues } from '../../../execute/both-sides/endpoint-settings.js'
 import type { Ledger } from '../../../execute/both-sides/ledger.js'
 import { repeatAsReference } from '../../../execute/both-sides/one-side.js'
 import { judgeWithOracles, type Trial } from '../../../execute/both-sides/trial.js'
@@ -17,6 +18,7 @@ export interface CheckContext
   /** Returns the same context with DuckLake clients as its sides. Unset if these sides are clients. */
   readonly openLake?: () => Promise<CheckContext | { readonly because: string }>
   readonly ledger?: Ledger
+  readonly serverSettings?: SettingValues
   readonly describeLateCrash?: () => Promise<string | undefined>
   /** Set if the server has moved to another DuckDB version. Resolves to undefined if that version is unavailable. */
   readonly openNewVersion?: () => Promise<CheckContext | undefined>

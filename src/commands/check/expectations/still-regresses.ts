@@ -3,10 +3,14 @@ import { getAnomalyName } from '../../../core/mismatch-code.js'
 import { statementAt } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
 import type { Mismatch } from '../../../core/verdict.js'
+import { isUnanswered } from '../../../execute/both-sides/unanswered.js'
 import type { MismatchPredicate } from '../../../triage/confirm/focus-oracle.js'
 import { buildDifferencePattern } from '../../../triage/group/identity/difference-pattern.js'
 import { buildMessageTemplate } from '../../../triage/group/identity/message-template.js'
-import { getMismatchStatementKinds } from '../../../triage/group/identity/signature.js'
+import {
+  findLossExtent,
+  getMismatchStatementKinds,
+} from '../../../triage/group/identity/signature.js'
 
 /** The expected failures that a job has seen. They tell a regression from the server's old bugs. */
 export class OldBugs {
@@ -26,9 +30,11 @@ export class OldBugs {
   createStillRegresses(original: Mismatch, within: Evidence): MismatchPredicate {
     const wanted = this.listSymptoms(original, within)
     const exact = describeExactly(original, within)
+    const request = describeFailedRequest(original, within)
     return (mismatch, evidence) => {
       if (getAnomalyName(mismatch) !== getAnomalyName(original)) return false
       if (evidence.concurrent) return true
+      if (describeFailedRequest(mismatch, evidence) !== request) return false
       const symptoms = this.listSymptoms(mismatch, evidence)
       if (!symptoms.every((one) => wanted.includes(one))) return false
       return (
@@ -58,6 +64,14 @@ export class OldBugs {
     const [first = '', ...others] = getMismatchStatementKinds(mismatch, evidence.plan)
     return [first, ...others].map((kind) => JSON.stringify([kind, ...parts]))
   }
+}
+
+/** A missing or broken response says little about its cause, so a request of another form may meet another bug. */
+function describeFailedRequest(mismatch: Mismatch, evidence: Evidence): string | undefined {
+  if (!isUnanswered(mismatch) && mismatch.mismatch !== 'protocol') return undefined
+  const { delivery, params = [] } = statementAt(evidence.plan, mismatch.stepIndex) ?? {}
+  const isDown = findLossExtent(mismatch, evidence) === 'server'
+  return JSON.stringify([delivery === 'simple', params.length > 0, isDown])
 }
 
 /** The rest of an error message often quotes the statement, which reduction changes. */

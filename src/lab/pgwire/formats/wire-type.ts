@@ -4,7 +4,7 @@ import { formatPgArray } from '../../../values/postgres/pg-array-text.js'
 import { BINARY_WRITERS } from '../../../values/postgres/pg-binary-writers.js'
 import { encodeBinaryArray } from '../../../values/postgres/to-pg-binary.js'
 import { type DuckType, getBaseTypeName, parseDuckType } from '../../../values/types/duck-type.js'
-import { COUNTERPARTS, OID, type PgKind } from '../../../values/types/sql-types.js'
+import { COUNTERPARTS, OID, TYPE_SIZES } from '../../../values/types/sql-types.js'
 import { EngineError } from '../../engine.js'
 import { PG_TEXT } from './pg-text.js'
 
@@ -30,22 +30,6 @@ function isScalar(type: DuckType): boolean {
   return type.id === 'SCALAR' || type.id === 'DECIMAL' || type.id === 'ENUM'
 }
 
-const SIZES: Readonly<Partial<Record<PgKind, number>>> = {
-  bool: 1,
-  int2: 2,
-  int4: 4,
-  int8: 8,
-  float4: 4,
-  float8: 8,
-  uuid: 16,
-  date: 4,
-  time: 8,
-  timetz: 12,
-  timestamp: 8,
-  timestamptz: 8,
-  interval: 16,
-}
-
 function findPgCounterpart(type: DuckType) {
   return COUNTERPARTS.get(type.name === '"NULL"' ? 'INTEGER' : getBaseTypeName(type))
 }
@@ -65,7 +49,7 @@ function buildScalarWireType(type: DuckType): WireType {
   }
   // The type modifier of numeric(p,s) contains the precision and the scale.
   const modifier = type.id === 'DECIMAL' ? ((type.width << 16) | type.scale) + 4 : -1
-  return { oid, size: SIZES[kind] ?? -1, modifier, text, binary }
+  return { oid, size: TYPE_SIZES[kind] ?? -1, modifier, text, binary }
 }
 
 function buildArrayWireType(child: DuckType): WireType {

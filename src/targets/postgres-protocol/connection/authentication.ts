@@ -28,6 +28,9 @@ interface Scram {
 const loadScram = () => createRequire(import.meta.url)('pg/lib/crypto/sasl.js') as Scram
 const NO_LIMIT = 0
 
+/** It follows the message's length and the major version. */
+const MINOR_VERSION_OFFSET = 6
+
 /**
  * Builds the responses to an endpoint's authentication requests, subject to `require_auth` and
  * `channel_binding`. Does no I/O.
@@ -49,7 +52,14 @@ export class Authentication {
   startup(): Buffer {
     const { user, database, applicationName = 'goldeneye', options, startup } = this.settings
     const startupParameters = startup ?? { application_name: applicationName }
-    return serialize.startup({ user, database, ...startupParameters, ...(options && { options }) })
+    const message = serialize.startup({
+      user,
+      database,
+      ...startupParameters,
+      ...(options && { options }),
+    })
+    message.writeInt16BE(this.settings.minorVersion ?? 0, MINOR_VERSION_OFFSET)
+    return message
   }
 
   /** Returns undefined if the request needs no response. */

@@ -30,6 +30,8 @@ export interface ConnectionSettings
   /** Command line options for the server's process: `-c geqo=off`. */
   readonly options?: string
   readonly applicationName?: string
+  /** The minor version of protocol 3 that the login asks for. Default: 0. */
+  readonly minorVersion?: number
   /** The startup parameters of an imitated driver. They replace `applicationName`. */
   readonly startup?: Readonly<Record<string, string>>
   readonly connectTimeoutMs?: number

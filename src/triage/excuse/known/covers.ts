@@ -2,8 +2,10 @@ import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import type { KnownMatch } from '../../../core/known.js'
 import { type DifferenceKey, formatExactSymptom } from '../../group/identity/difference-key.js'
 import { generalizeSymptom } from '../../group/identity/general-symptoms.js'
+import { hasRequestFailure } from '../../group/identity/request-failure.js'
 
-function isSameSymptom(accepted: string, key: DifferenceKey): boolean {
+function isSameSymptom(accepted: string, key: DifferenceKey, form: string | undefined): boolean {
+  if (form !== undefined) return hasRequestFailure(key.request, { form, response: accepted })
   return [key.shows, formatExactSymptom(key), generalizeSymptom(key)].includes(accepted)
 }
 
@@ -23,7 +25,7 @@ export function coversDifference(match: KnownMatch, key: DifferenceKey): boolean
     (kinds === 'any' || kinds.includes(key.kind)) &&
     (match.skeleton === ANY_STATEMENT || match.skeleton === key.skeleton) &&
     (types === undefined || types.join('\n') === key.types.join('\n')) &&
-    (shows === undefined || isSameSymptom(shows, key)) &&
+    (shows === undefined || isSameSymptom(shows, key, match.request)) &&
     (format === undefined || format === key.format) &&
     (limit === undefined || limit === key.limit) &&
     (match.edge === undefined || match.edge === key.edge) &&

@@ -39,6 +39,7 @@ export function needsReplay(
 /** Without `lost`, a line for any statement shows neither a crash of the server nor a class of error. */
 function needsOwnStatement(match: KnownMatch, key: DifferenceKey): boolean {
   if (match.skeleton !== ANY_STATEMENT || match.lost !== undefined) return false
+  if (match.request !== undefined) return key.lost === 'server'
   const isUnanswered = key.kind === 'crash' || key.kind === 'hang'
   return isUnanswered && (key.lost === 'server' || (match.shows ?? key.shows) !== key.shows)
 }

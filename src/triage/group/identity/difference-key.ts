@@ -1,7 +1,7 @@
 import { isOutage, listKindsInFlight } from '../../../compare/outage.js'
 import { formatStoredSides } from '../../../compare/state-mismatch.js'
 import type { Evidence } from '../../../core/history.js'
-import type { LossExtent } from '../../../core/known.js'
+import type { LossExtent, RequestFailure } from '../../../core/known.js'
 import type { DataEffect } from '../../../core/mismatch-code.js'
 import { type Plan, statementsOf } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
@@ -21,6 +21,7 @@ import {
 } from './difference-pattern.js'
 import { listInvolvedTypes } from './fingerprint.js'
 import { generalizeSymptom, treatUnreadAsRows } from './general-symptoms.js'
+import { findRequestFailure } from './request-failure.js'
 import { findLossExtent, getCulpritSql, moveToBlamedStep } from './signature.js'
 import { usesOf } from './uses.js'
 
@@ -64,6 +65,7 @@ export interface DifferenceKey {
   /** For wrong rows at a statement, the forms of the earlier writes that may have caused them. */
   readonly writes?: readonly string[]
   readonly lost?: LossExtent
+  readonly request?: RequestFailure
   /** For an outage, the kinds of statement that were in flight. */
   readonly running?: readonly string[]
   /** The programs of the case's concurrent clients. */
@@ -94,6 +96,7 @@ export function buildDifferenceKey(
   const isOfAny = isSystematicMismatch({ kind: mismatch.mismatch, shows, symptom })
   const format = isOfAny ? undefined : formatOf(plan.steps[blamed.stepIndex ?? -1])
   const lost = findLossExtent(mismatch, evidence)
+  const request = findRequestFailure(mismatch, evidence)
   const { concurrent } = evidence
   return {
     oracle,
@@ -110,6 +113,7 @@ export function buildDifferenceKey(
     ...(mismatch.facts?.operations && { operations: mismatch.facts.operations }),
     ...(mismatch.facts?.effect && { effect: mismatch.facts.effect }),
     ...(lost && { lost }),
+    ...(request && { request }),
     ...(concurrent && { programs: listPrograms(concurrent.plan) }),
     ...(concurrent &&
       isOutage(mismatch) && { running: listKindsInFlight(concurrent.clients.flat()) }),

@@ -2,7 +2,7 @@ import { clip, clipLine } from '../../../../core/clip.js'
 import { UsageError } from '../../../../core/errors.js'
 import { type Plan, statementAt } from '../../../../core/plan.js'
 import { escapeInvisible } from '../../../../report/visible.js'
-import { formatCheckId, parseStepIndex, SNAPSHOT } from '../check-result.js'
+import { ANSWER, formatCheckId, parseStepIndex, SNAPSHOT } from '../check-result.js'
 import type { Expectation, Expectations } from '../expectation.js'
 
 export const EXPECTATIONS_FORMAT = 5
@@ -170,7 +170,8 @@ function parseChecks(
     })
     return names.map((word) => {
       const [name = '', value] = word.split('=')
-      const detail = name === SNAPSHOT ? { snapshot: value } : { sqlstate: value }
+      const detail =
+        name === SNAPSHOT || name === ANSWER ? { snapshot: value } : { sqlstate: value }
       return { name, status: first, ...(value && detail) }
     })
   }

@@ -63,6 +63,8 @@ const manifestSchema = z.object({
   cluster: recordedClusterSchema.optional(),
   /** Facts that decide what is sent and how it is judged, so that a check can name a change. */
   environment: z.record(z.string(), z.string()).optional(),
+  /** The server's settings that change results, if they are not DuckDB's defaults. Absent if an earlier release recorded it. */
+  settings: z.record(z.string().regex(/^\w+$/), z.string()).optional(),
   /** The files and folders given with `--corpus`. */
   corpus: z.array(z.string()).readonly().optional(),
   /** Whether DuckLake cases use the server as their catalog if they can, rather than a file. */

@@ -24,6 +24,7 @@ import {
 import type { ConnectionSettings } from '../../settings/connection-settings.js'
 import { ConnectFailure } from '../connect-failure.js'
 import { runGssTest } from './gss-request.js'
+import { runLoginTest } from './login-test.js'
 import {
   hasSucceeded,
   type IsLast,
@@ -96,6 +97,8 @@ const CONTROLS: Partial<Record<ValidTestName, typeof UNCLOSED>> = {
 
 async function runValidTest(name: ValidTestName, settings: ConnectionSettings, limits: Limits) {
   if (name === 'gss-request') return runGssTest(settings, limits)
+  if (name === 'login-settings' || name === 'newer-protocol')
+    return runLoginTest(name, settings, limits)
   let wait: WaitLimits = limits
   const plain = CONTROLS[name]
   if (plain) {

@@ -1,0 +1,3 @@
+-- @batch
+SET TimeZone = 'UTC'; FROM no_such_table
+-- @end

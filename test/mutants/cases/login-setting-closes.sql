@@ -1,0 +1,2 @@
+-- @protocol login-settings
+SELECT 1 AS v;

@@ -1,0 +1,2 @@
+-- @delivery prepared
+SELECT 1 AS v;

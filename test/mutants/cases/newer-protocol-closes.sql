@@ -1,0 +1,2 @@
+-- @protocol newer-protocol
+SELECT 1 AS v;

@@ -1,0 +1,3 @@
+-- @delivery extended
+-- @params INTEGER '1'
+SELECT $1::INTEGER AS v;
