@@ -96,7 +96,7 @@ export type LossExtent = (typeof LOSS_EXTENTS)[number]
 
 /** How a request has failed, without anything that depends on its statement. */
 export interface RequestFailure {
-  /** The words of a `@delivery` line, and `parameters` if it has any. */
+  /** The words of a `@delivery` line, and those of `parameters`, `batch` and `RETURNING` that describe its SQL. */
   readonly form: string
   /** Example: `unknown connection-lost`. */
   readonly response: string

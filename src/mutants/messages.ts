@@ -72,6 +72,13 @@ export const MESSAGES = {
     'the tag of a statement with RETURNING says that no row was changed',
     (tag, { columns, rows }) => (columns || rows.length > 0 ? tag.replace(CHANGED, '$1 0') : tag),
   ),
+  'returning-without-rows': defineResponseMutant(
+    'a simple query with RETURNING gets only its command tag',
+    (answer, { isSimple, statements: [only, ...more] }) =>
+      isSimple && more.length === 0 && /\bRETURNING\b/i.test(only?.sql ?? '')
+        ? answer.filter(({ type }) => type !== 'T' && type !== 'D')
+        : answer,
+  ),
   'batch-goes-on-after-error': defineRequestMutant(
     'the statements after a failed one in a simple query are executed',
     () => () => async (request, connection) => {

@@ -81,24 +81,21 @@ function chooseNextStep(evidence: ConclusionFacts, verdict: RunVerdict): string 
 }
 
 /**
- * Suggests the command that marks findings as known until they are fixed. Unconfirmed findings
- * cannot be marked. The command also names the duplicates, which the summary does not show, so the
- * text counts them: nobody should accept a difference without knowing of it.
+ * Suggests the command that marks findings as known until they are fixed. It also names the duplicates, which the
+ * summary does not show, so the text counts them: nobody should accept a difference without knowing of it.
  */
 function suggestKnownAddCommand(findings: readonly FindingSummary[]): string | undefined {
-  const all = listFailingWithDuplicates(findings).filter(({ status }) => status !== 'unconfirmed')
+  const all = listFailingWithDuplicates(findings).filter(
+    ({ status, observed }) => status !== 'unconfirmed' || observed !== undefined,
+  )
   if (all.length === 0) return undefined
   const ids = all.map(({ id }) => id)
   const command = `${formatCommand('known', 'add', ...ids)} --issue URL --reason "..."`
-  const counted = findings.filter(isCounted)
-  const what = counted.length === 1 ? 'it' : 'them'
-  const isPartial = counted.some(({ status }) => status === 'unconfirmed')
+  const what = findings.filter(isCounted).length === 1 ? 'it' : 'them'
   const duplicates = all.filter(({ cause }) => cause !== undefined).length
-  const marked = [
-    isPartial ? 'the reproduced ones' : what,
-    ...(duplicates > 0 ? [`${pluralize(duplicates, 'similar case')} (see the report)`] : []),
-  ]
-  return `fix ${isPartial ? 'them' : what}, or mark ${marked.join(' and ')} as known: ${command}`
+  const similar =
+    duplicates > 0 ? ` and ${pluralize(duplicates, 'similar case')} (see the report)` : ''
+  return `fix ${what}, or mark ${what}${similar} as known: ${command}`
 }
 
 function concludeUnfinished(evidence: ConclusionFacts) {

@@ -66,7 +66,9 @@ export function getFindingGroup(
   options: DisplayGroupOptions = {},
 ): string {
   const { hasDied, request } = finding
-  if (request) return `${request.response} | ${request.form}`
+  // A missing result has a group of its own, which concurrent clients share.
+  if (request && !request.response.startsWith('missing-'))
+    return `${request.response} | ${request.form}`
   // Only a reduced case of a wrong digest has a diagnosis.
   const diagnosis = finding.mismatch.facts?.isQueryOnly ? undefined : finding.diagnosis
   const lastWords = !options.isRegression && getLastWordsGroup(finding.sighting?.symptom)

@@ -162,7 +162,7 @@ describe('a failure that remains for SELECT 1', () => {
     const [insert, update] = [
       await replay(`${NAMED}INSERT INTO t VALUES (1);`, 'named-describe-closes', 1),
       await replay(
-        '-- @delivery prepared messages=PDHBDE\nUPDATE t SET i = 2;',
+        '-- @delivery prepared messages=PDSBDE\nUPDATE t SET i = 2;',
         'named-describe-closes',
         1,
       ),
@@ -185,6 +185,23 @@ describe('a failure that remains for SELECT 1', () => {
     const beside = `${other}\n-- @delivery extended\n-- @params DOUBLE '1.5'\nINSERT INTO t VALUES ($1);`
     const { output } = await replay(beside, 'named-describe-closes+parameters-close', 1, place)
     expect(output).toContain('closes the connection at any statement with parameters')
+  })
+
+  test('is accepted for every kind of write with RETURNING, and hides no wrong value', async () => {
+    const { place, findings } = await replay(
+      'UPDATE t SET i = 1 RETURNING i;',
+      'returning-without-rows',
+      1,
+    )
+    await expectExit(place, ['known', 'add', findings[0].id, '--issue', 'a', '--reason', 'b'], 0)
+    const other = 'INSERT INTO t VALUES (1);\nDELETE FROM t WHERE i = 2 RETURNING i + 1;\nFROM t;'
+    await replay(other, 'returning-without-rows', 0, place)
+    await replay(
+      `${other}\nSELECT 'nan'::DOUBLE AS d;`,
+      `returning-without-rows+nan-as-null`,
+      1,
+      place,
+    )
   })
 
   test('is not assumed for a failure that needs its statement', async () => {

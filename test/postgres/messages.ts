@@ -41,6 +41,11 @@ async function listValidMessages(postgres: Postgres): Promise<readonly string[]>
   const { user, database } = postgres.settings
   const startup = serialize.startup({ user, database })
   const valid = [nameMessage({ type: '', body: startup.subarray(4) })]
+  // PostgreSQL answers a newer minor version with NegotiateProtocolVersion, whose type is `v`.
+  const newer = Buffer.from(startup)
+  newer.writeInt16BE(2, 6)
+  if ((await ask(postgres, newer, serialize.end())).startsWith('v'))
+    valid.push(nameMessage({ type: '', body: newer.subarray(4) }))
   for (let minor = 5670; minor < 5700; minor += 1) {
     const body = Buffer.alloc(4)
     body.writeUInt32BE((REQUEST_MAJOR << 16) + minor)

@@ -70,6 +70,8 @@ const REQUEST_NAMES: readonly (readonly [form: RegExp, name: string])[] = [
   [/results=binary/, 'any request for binary results'],
   [/params=binary/, 'any binary parameter'],
   [/parameters/, 'any statement with parameters'],
+  [/batch/, 'any batch'],
+  [/RETURNING/, 'any write with RETURNING'],
   [/^prepared/, 'any named statement'],
   [/^pipeline/, 'any pipeline'],
   [/^copy/, 'any COPY TO STDOUT'],

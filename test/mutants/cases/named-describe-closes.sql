@@ -1,2 +1,2 @@
--- @delivery prepared
+-- @delivery prepared messages=PDSBE
 SELECT 1 AS v;

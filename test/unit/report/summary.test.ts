@@ -152,6 +152,16 @@ test('the command that accepts a finding names every member of its group, and sa
   expect(next).toMatch(/^fix it, or mark it and 3 similar cases \(see the report\) as known: /)
 })
 
+test('the command that accepts a finding names one that no time was left to confirm', () => {
+  const untriaged = finding({ id: 'GE-00000002', index: 2 }).map((event) =>
+    event.type === 'finding-closed'
+      ? { ...event, cause: 'GE-7f3a9c21', status: 'unconfirmed' as const, observed: 'not triaged' }
+      : event,
+  )
+  const { next } = summarizeRun(numbered([started, ...finding(), ...untriaged]))
+  expect(next).toContain('known add GE-7f3a9c21 GE-00000002 --issue')
+})
+
 test('a run that was killed during triage lists its pending mismatches', () => {
   const events = numbered([started, finishedCase(1), mismatchSeen(2), ...finding().slice(0, 2)])
   const summary = summarizeRun(events)

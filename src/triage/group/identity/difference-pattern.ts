@@ -350,8 +350,11 @@ function countReturnedOrAffectedRows(outcome: Outcome | undefined): number {
 }
 
 function describeOutcomeKinds(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
+  const answer = mismatch[LOCATION]?.answer
+  // The later statements of a pipeline may have other bugs than a wrong error.
+  const end = answer !== undefined && mismatch.mismatch === 'error-class' ? answer + 1 : undefined
   const pairs = pairOutcomes(evidence, mismatch)
-    .slice(mismatch[LOCATION]?.answer)
+    .slice(answer, end)
     .map((pair) => pair.map(describeOutcomeKind))
   const [expected, actual] = pairs.find(([ours, theirs]) => ours !== theirs) ?? []
   return expected && actual

@@ -1,34 +1,51 @@
 import { printDelivery } from '../../../cases/wire-form.js'
+import { findUnansweredWrite } from '../../../compare/consequences.js'
 import type { Evidence } from '../../../core/history.js'
 import type { RequestFailure } from '../../../core/known.js'
 import { statementAt } from '../../../core/plan.js'
 import type { Statement } from '../../../core/statement.js'
 import type { Mismatch } from '../../../core/verdict.js'
 import { isUnanswered } from '../../../execute/both-sides/unanswered.js'
+import { significantTokens, wordOf } from '../../../sql/lexer.js'
+import { splitStatements } from '../../../sql/split.js'
 import { describeOutcomeKind } from './difference-pattern.js'
 import { buildMessageTemplate } from './message-template.js'
 
-/** The word of a form for a statement that has parameters. */
-export const PARAMETERS = 'parameters'
+/** The words of a form that describe its SQL. All others are those of a `@delivery` line. */
+const SHAPES = ['parameters', 'batch', 'RETURNING'] as const
+export type Shape = (typeof SHAPES)[number]
 
-/** Undefined unless a request other than a simple query got no response, or an unexpected error. */
+export function isShape(word: string): word is Shape {
+  return SHAPES.some((shape) => shape === word)
+}
+
+/** Undefined unless a request lacks its response or a part of it, or has an unexpected error. A plain query has no form. */
 export function findRequestFailure(
   mismatch: Mismatch,
-  { plan, subject, concurrent }: Evidence,
+  evidence: Evidence,
 ): RequestFailure | undefined {
-  const sent = concurrent ? undefined : statementAt(plan, mismatch.stepIndex)
-  const form = sent && printForm(sent)
-  const last = subject.records[mismatch.stepIndex ?? -1]?.outcomes.at(-1)
-  if (!form || !last) return undefined
-  if (last.kind === 'unknown' && last.isSent !== false && isUnanswered(mismatch))
-    return { form, response: describeOutcomeKind(last) }
-  if (last.kind !== 'error' || mismatch.code !== 'unexpected-error') return undefined
-  const message = buildMessageTemplate(last.message, { ...plan, steps: [] })
-  return { form, response: `${describeOutcomeKind(last)}: ${message}` }
+  const sent = evidence.concurrent ? undefined : statementAt(evidence.plan, mismatch.stepIndex)
+  const response = sent && describeResponse(mismatch, evidence)
+  const form = response && printForm(sent)
+  return form && form !== 'simple' ? { form, response } : undefined
+}
+
+function describeResponse(mismatch: Mismatch, evidence: Evidence): string | undefined {
+  const { code, stepIndex = -1 } = mismatch
+  const last = evidence.subject.records[stepIndex]?.outcomes.at(-1)
+  if (last?.kind === 'unknown')
+    return last.isSent !== false && isUnanswered(mismatch) ? describeOutcomeKind(last) : undefined
+  // A lost write is more than a missing response.
+  if (code === 'missing-results' || code === 'missing-result-set')
+    return findUnansweredWrite(evidence, mismatch) === undefined ? code : undefined
+  if (last?.kind !== 'error' || code !== 'unexpected-error') return undefined
+  const message = buildMessageTemplate(last.message, { ...evidence.plan, steps: [] })
+  return `${describeOutcomeKind(last)}: ${message}`
 }
 
 /** Omits what depends on the statement, such as the format of each column. */
 function printForm({
+  sql,
   delivery,
   wire = {},
   params,
@@ -36,7 +53,7 @@ function printForm({
   protocolTest,
 }: Statement): string | undefined {
   const { formats, bound, declared: _, fetchRows, ...options } = wire
-  if (delivery === 'simple' || copyData || protocolTest) return undefined
+  if (copyData || protocolTest) return undefined
   if (wire.cancelAfterMs !== undefined || wire.idleMs !== undefined) return undefined
   const general: Statement['wire'] = {
     ...options,
@@ -44,7 +61,15 @@ function printForm({
     ...(bound?.includes('1') && { parameters: 'binary' }),
     ...(fetchRows && { fetchRows: 1 }),
   }
-  return `${printDelivery({ delivery, wire: general })}${params.length > 0 ? ` ${PARAMETERS}` : ''}`
+  const has: Record<Shape, boolean> = {
+    parameters: params.length > 0,
+    batch: delivery === 'simple' && splitStatements(sql).length > 1,
+    RETURNING: significantTokens(sql).some((token) => wordOf(token) === 'RETURNING'),
+  }
+  return [
+    printDelivery({ delivery, wire: general }) ?? 'simple',
+    ...SHAPES.filter((one) => has[one]),
+  ].join(' ')
 }
 
 /** Whether a request has everything that another one needs to fail, and has failed in the same way. */
@@ -59,7 +84,8 @@ export function hasRequestFailure(
     options.some((own) =>
       option.startsWith('messages=') ? isSubsequence(option, own) : own === option,
     )
-  const hasMode = mode === neededMode || (neededMode === 'extended' && mode !== 'copy')
+  const isExtended = mode === 'prepared' || mode === 'pipeline'
+  const hasMode = [mode, 'simple', isExtended && 'extended'].includes(neededMode)
   return hasMode && neededOptions.every(hasOption)
 }
 
@@ -69,7 +95,7 @@ function isSubsequence(part: string, whole: string): boolean {
   return at === part.length
 }
 
-/** Lists the forms with one thing less. The last one of a plain mode is a simple query. */
+/** Lists the forms with one thing less. */
 export function listSimplerForms(form: string): readonly string[] {
   const [mode = '', ...options] = form.split(' ')
   const others = [
@@ -78,7 +104,7 @@ export function listSimplerForms(form: string): readonly string[] {
     ...[/(?<=messages=\w*)H/, /(?<=messages=\w*)S/, /(?<=messages=\w*D\w*)D/].map((letter) =>
       form.replace(letter, ''),
     ),
-    ...(options.length === 0 ? ['simple'] : []),
+    ...(options.every((one) => one === 'RETURNING') ? [form.replace(mode, 'simple')] : []),
   ]
   return others.filter((one) => one !== form)
 }

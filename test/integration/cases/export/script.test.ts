@@ -41,6 +41,7 @@ SELECT i FROM t ORDER BY i;
 /** Runs the exported script against DuckDB, served by the lab's protocol server. */
 async function runAgainst(
   mutant?: MutantName,
+  text = CASE,
 ): Promise<{ readonly code: number; readonly text: string }> {
   const mutations = new Set(mutant === undefined ? [] : [mutant])
   const engine = await openLocalEngine({ path: ':memory:' })
@@ -57,7 +58,7 @@ async function runAgainst(
     outcome: { kind: 'done', affected: undefined },
     sureness: { kind: 'ordered' },
   } as const
-  const whole = parseCase(CASE, 'x.sql')
+  const whole = parseCase(text, 'x.sql')
   const answers = whole.plan.steps.map((_, at) =>
     at === whole.plan.steps.length - 1 ? [ordered] : [],
   )
@@ -71,11 +72,17 @@ async function runAgainst(
 }
 
 test('the script runs a case on both sides and reports that they agree', async () => {
-  const { code, text } = await runAgainst()
+  const { code, text } = await runAgainst(undefined, CASE.replace('-- @delivery pipeline\n', ''))
   expect(text).toContain('Both return the same results.')
   expect(text).toContain('step 13 of 13, session b: SELECT i FROM t ORDER BY i')
   expect(text.match(/ {2}endpoint {2}error 42703 Binder Error/)).toHaveLength(1)
   expect(code).toBe(0)
+})
+
+test('the script says what it cannot send as the case does', async () => {
+  const { code, text } = await runAgainst()
+  expect(text).toMatch(/goldeneye replay:\n {2}step 5: the case sends it as pipeline\n$/)
+  expect(code).toBe(3)
 })
 
 test('the script reports where the sides differ', async () => {

@@ -108,3 +108,9 @@ test('a DECIMAL must have all the digits of its declared scale', () => {
   expect(recoverIntendedValue(misread, type)).toBe('1.50')
   expect(columnReader(type, column(1700))('1.5')).toBe('1.50')
 })
+
+test('a DECIMAL may omit the zero before its point, but not its digits', () => {
+  const check = createMisreadCheck(parseDuckType('DECIMAL(8,2)'), column(1700, NUMERIC_8_2))
+  expect(['.01', '-.01'].map((text) => check?.(text))).toEqual([undefined, undefined])
+  for (const text of ['.1', '.', '-']) expect(check?.(text)).toBeDefined()
+})
