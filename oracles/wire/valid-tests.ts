@@ -145,6 +145,10 @@ function hasAnswered({ types, end }: ValidTestResult['response']): boolean {
 function checkLoginSettings({ response, zone }: ValidTestResult): ReturnType<Check> {
   if (!zone && response.types === 'E')
     return { because: 'the server rejects these settings at login' }
+  if (hasAnswered(response) && !zone?.isApplied && zone?.isReported === undefined)
+    return {
+      because: 'the server neither uses the TimeZone of the startup message nor reports its own',
+    }
   if (hasAnswered(response) && (zone?.isApplied || !zone?.isReported)) return undefined
   const isIgnored = hasAnswered(response)
   return {

@@ -160,8 +160,8 @@ export interface ValidTestResult {
   readonly hasCancelKey: boolean
   /** The `server_version` that the server reported at login. */
   readonly version: string | undefined
-  /** For `login-settings`: whether the server reports the time zone of the startup message, and whether it uses it. */
-  readonly zone?: { readonly isReported: boolean; readonly isApplied: boolean }
+  /** For `login-settings`: whether the server reports the time zone of the startup message, and whether it uses it. The first is undefined if it reports no zone. */
+  readonly zone?: { readonly isReported: boolean | undefined; readonly isApplied: boolean }
 }
 
 export interface InvalidTestResult {

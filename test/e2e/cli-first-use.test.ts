@@ -43,7 +43,7 @@ describe("the server's settings", () => {
     await server.run('check', 0)
     await server.query('SET GLOBAL order_by_non_integer_literal = true')
     expect(await server.run('check', 1)).toContain(
-      'setting order_by_non_integer_literal was the default, and is "true"',
+      `setting order_by_non_integer_literal has changed from DuckDB's default to "true"`,
     )
     expect(await server.run('check --update corpus/a.sql', 2)).toContain('whole suite')
     await server.run('check --update', 0)
@@ -62,6 +62,13 @@ test('a query that only the server can run keeps its answer', async () => {
   expect(await server.run(`check ${flag}`, 1)).toContain('no longer has its recorded answer')
   await server.query('DROP MACRO my_macro')
   await server.run(`check ${flag}`, 1)
+})
+
+test('a query that only the server can run does not pass without a recorded answer', async () => {
+  const server = await useServer('CREATE MACRO price(x) AS x * 2', 'SELECT price(1) AS v;')
+  server.write('corpus/b.sql', 'SELECT 1 AS v;')
+  await server.run(RECORD, 3)
+  await server.run('check --unprotected memory', 3)
 })
 
 describe('a regression', () => {

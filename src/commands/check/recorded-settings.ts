@@ -73,10 +73,10 @@ export function listChangedSettings(
   isUpdate?: boolean,
 ): readonly string[] {
   const show = (value: string | undefined): string =>
-    value === undefined ? 'the default' : `"${value}"`
+    value === undefined ? "DuckDB's default" : `"${value}"`
   const changes = Object.keys({ ...before, ...now }).flatMap((name) =>
     before && before[name] !== now[name]
-      ? `the server's setting ${name} was ${show(before[name])}, and is ${show(now[name])}`
+      ? `the server's setting ${name} has changed from ${show(before[name])} to ${show(now[name])}`
       : [],
   )
   if (isUpdate && changes.length > 0)

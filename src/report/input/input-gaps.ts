@@ -76,7 +76,7 @@ const WORDING: Readonly<Record<InputGap['kind'], MissingEvidence>> = {
 }
 
 const ALLOW_FUNCTION =
-  'if the function is harmless, allow it with --unprotected <database>; check then records its answer'
+  'if the function is harmless, allow it with --unprotected <database>; check --update then records its answer'
 
 export function formatGap(gap: InputGap): string {
   return escapeInvisible(`${WORDING[gap.kind].reason}: ${formatFailure(gap)}`)

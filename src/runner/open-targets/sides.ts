@@ -429,7 +429,9 @@ class Opener {
     })
     if (!reopened) return open
     this.reference = spec
-    this.report(buildNote(spec.name, `it takes the server's settings: ${assignments.join(', ')}`))
+    this.report(
+      buildNote(spec.name, `running with the server's settings: ${assignments.join(', ')}`),
+    )
     await open.target.close()
     return reopened
   }

@@ -5,6 +5,7 @@ import { buildNote } from '../../../report/note.js'
 import { abandonFailedLogin, hasFailedLogin } from '../../../runner/cases/run-case.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
 import { judgeRecordedCase, runOnSubject } from './check-case.js'
+import { ANSWER } from './check-result.js'
 import { isRegression } from './compare.js'
 import { excuseRecorded } from './excuse-checks.js'
 import { listFaultClaims } from './fault-claims.js'
@@ -66,17 +67,13 @@ export async function checkSuite(
       const verdict = await judgeRecordedCase(run, { ...recorded, instability }, on)
       const elapsedMs = context.nowMs() - startedMs
       logs.get(given.lake ?? context)?.add(recorded, verdict, { elapsedMs })
-      for (const event of await listFileEvents(
-        recorded,
-        verdict.run.trial,
-        on,
-        !recorded.isUnrecorded,
-      ))
-        emit(event)
+      for (const event of await listFileEvents(recorded, verdict.run.trial, on)) emit(event)
       for (const event of listFaultClaims(recorded.name, verdict.run.trial)) emit(event)
       const detail = describeSlowdown(recorded, run.trial.evidence)
       if (detail) emit(buildNote(recorded.name, detail))
       if (recorded.isUnrecorded) emit(describeUnrecorded(recorded, verdict.run))
+      if (lacksAnswer(recorded, verdict.run))
+        emit({ type: 'case-not-run', ...recorded.id, because: NO_ANSWER })
       mayBeDown = mayHaveCrashed(verdict.run)
       lastName = recorded.name
       checked += 1
@@ -110,6 +107,21 @@ async function runFirstTime(
     one: one.old ? { ...one, expectations: keepUnchangedSteps(one.old, one.plan) } : one,
     run,
   }
+}
+
+const NO_ANSWER =
+  'only the server can run one of its queries, and check --update has not recorded the answer'
+
+/** An earlier release recorded such a query as a failure. */
+function lacksAnswer({ expectations }: RecordedCase, { results }: CheckedRun): boolean {
+  return results
+    .entries()
+    .some(
+      ([id, { name, section }]) =>
+        name === ANSWER &&
+        !expectations.has(id) &&
+        expectations.get(`${section} outcome`)?.status !== 'fail',
+    )
 }
 
 function mayHaveCrashed({ trial: { evidence } }: CheckedRun): boolean {

@@ -5,21 +5,17 @@ import { accountForFile } from '../../../runner/cases/account-for-file.js'
 import { joinTranslation } from '../../../runner/cases/originals.js'
 import { StepResults } from '../../../runner/input/step-results.js'
 import { splitStatements } from '../../../sql/split.js'
-import { ANSWER } from './check-result.js'
 import { isSample } from './first-run.js'
-import { listHeldAnswers } from './held-answers.js'
 import type { CheckContext } from './run-checks.js'
 import type { SuiteCase } from './suite/suite-folder.js'
 
 /** Applies the evidence rules of `replay` to the corpus file that a case was recorded from. */
 export async function listFileEvents(
   { id: { workload, index }, file, source }: SuiteCase,
-  given: Trial,
+  trial: Trial,
   context: CheckContext,
-  hasSnapshots = true,
 ): Promise<readonly EventBody[]> {
   if (!file) return []
-  const trial = hasSnapshots ? countSnapshotsAsCompared(given) : given
   const plan = { ...file.case.plan, steps: file.case.plan.steps.filter((step) => !isSample(step)) }
   const skipped = source?.skipped ?? {}
   const results = new StepResults()
@@ -34,21 +30,6 @@ export async function listFileEvents(
   const named = { name: workload, loaded: file }
   const { account, notRun } = await accountForFile(named, { trial, results }, context)
   return notRun ? [account, { type: 'case-not-run', workload, index, ...notRun }] : [account]
-}
-
-/** A query that only the server can run is compared with its snapshot. */
-function countSnapshotsAsCompared(trial: Trial): Trial {
-  const { reference, subject } = trial.evidence
-  const steps = new Set(
-    listHeldAnswers(trial.evidence).flatMap(({ name, stepIndex }) =>
-      name === ANSWER ? [stepIndex] : [],
-    ),
-  )
-  if (steps.size === 0) return trial
-  const records = reference.records.map(
-    (one) => (steps.has(one.stepIndex) && subject.records[one.stepIndex]) || one,
-  )
-  return { ...trial, evidence: { ...trial.evidence, reference: { ...reference, records } } }
 }
 
 /** Gives each step of the file the result of its stored step. A stored case may also have queries that goldeneye added, and one original for several steps. */

@@ -18,7 +18,7 @@ import {
 } from './check-result.js'
 import { digestText } from './expectation.js'
 
-const [FULL_TAG, TYPED, SIZED] = ['full-tag', 'typed', 'sized']
+const [FULL_TAG, TYPED, SIZED, LOGIN_ZONE] = ['full-tag', 'typed', 'sized', 'login-zone']
 const TEXT_OIDS: readonly number[] = [OID.text, OID.varchar]
 
 /**
@@ -27,12 +27,14 @@ const TEXT_OIDS: readonly number[] = [OID.text, OID.varchar]
  */
 export function listHeldAnswers({ plan, reference, subject, concurrent }: Evidence): CheckResult[] {
   return (concurrent ? [] : subject.records).flatMap(
-    ({ stepIndex, outcomes: [actual, ...more] }) => {
+    ({ stepIndex, protocolTest, outcomes: [actual, ...more] }) => {
       const sent = statementAt(plan, stepIndex)
       const [expected] = reference.records[stepIndex]?.outcomes ?? []
       if (!isSuccess(actual) || more.length > 0 || sent?.wire?.cancelAfterMs !== undefined)
         return []
       const check = { section: `step ${stepIndex + 1}`, oracle: 'differential', stepIndex }
+      if (protocolTest?.kind === 'valid' && sent?.protocolTest?.name === 'login-settings')
+        return protocolTest.zone?.isApplied ? { ...check, name: LOGIN_ZONE } : []
       if (actual.kind === 'rows' && isServerOnly(plan, stepIndex, expected))
         return { ...check, name: ANSWER, snapshot: digestRows(actual) }
       if (!parseCatalogQuery(sent))
@@ -96,6 +98,7 @@ function digestRows({ columns, rows }: Rows): string {
 const LOST_CHECKS: Readonly<Record<string, (detail: string) => string>> = {
   [FULL_TAG]: () => 'the command tag no longer names the kind of object',
   [SIZED]: () => 'the columns are no longer described with the sizes of their types',
+  [LOGIN_ZONE]: () => 'the session no longer has the time zone of its startup message',
   [ANSWER]: () => 'a query that only the server can run no longer has its recorded answer',
   [TYPED]: (column) => `column ${column} no longer has its specific type`,
   reports: (name) =>

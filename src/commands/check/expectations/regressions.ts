@@ -107,5 +107,10 @@ function getObjectName({ facts }: Mismatch): string {
 /** No oracle reports it, so it cannot be reduced. */
 function buildMissingCheck(change: Change): Mismatch {
   const sides = ['as recorded', change.result ? 'another answer' : 'missing'] as const
-  return buildCheckMismatch('outcome', describeLostCheck(change), sides, parseStepIndex(change))
+  return buildCheckMismatch(
+    change.result ? 'value' : 'outcome',
+    describeLostCheck(change),
+    sides,
+    parseStepIndex(change),
+  )
 }

@@ -4,9 +4,15 @@ import { UsageError } from '../../../core/errors.js'
 export type ConnectFailureReason =
   'absent' | 'starting' | 'crowded' | 'encryption' | 'no-tls' | 'banned'
 
+/** How long a server may need to notice that a client has disconnected. */
+export const RELEASE_MS = 400
+export const TOO_MANY_CONNECTIONS = '53300'
+
 /** A failed connection attempt. `message` and `hint` are shown to the user and never contain a password. */
 export class ConnectFailure extends Error {
   override readonly name = 'ConnectFailure'
+  /** The endpoint has answered the login with an error, which may lack a SQLSTATE. */
+  isRejection = false
   constructor(
     message: string,
     readonly hint: string,

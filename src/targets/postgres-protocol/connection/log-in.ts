@@ -47,7 +47,9 @@ export async function logIn(
     if (error instanceof ConnectFailure) throw error
     if (over?.aborted) throw buildLoginDeadlineFailure(settings)
     if (isKnown || messages.hasOne)
-      throw buildLoginFailure(settings, error as NodeJS.ErrnoException)
+      throw Object.assign(buildLoginFailure(settings, error as NodeJS.ErrnoException), {
+        isRejection: error instanceof LoginError,
+      })
     // Without an SSLRequest exchange, nothing has shown that this is a PostgreSQL server.
     throw buildNotPostgresFailure(
       settings,
@@ -147,8 +149,10 @@ function findBreach(letter: string, content: Buffer, isAccepted: boolean): strin
   return undefined
 }
 
+class LoginError extends Error {}
+
 function toLoginError(frame: BufferedMessage): Error {
   const message = readMessage(frame)
   const { message: text, sqlstate } = 'report' in message ? message.report : { message: '' }
-  return Object.assign(new Error(text), { code: sqlstate })
+  return Object.assign(new LoginError(text), { code: sqlstate })
 }

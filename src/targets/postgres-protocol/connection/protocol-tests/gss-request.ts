@@ -3,13 +3,11 @@ import type { ProtocolResponse, ProtocolTestResult } from '../../../../core/prot
 import { GSS_REQUEST, TERMINATE } from '../../../../wire/client/test-messages.js'
 import { type ConnectionSettings, getUnixSocketPath } from '../../settings/connection-settings.js'
 import { CONNECT_TIMEOUT_MS } from '../connect.js'
-import { ConnectFailure } from '../connect-failure.js'
+import { ConnectFailure, TOO_MANY_CONNECTIONS } from '../connect-failure.js'
 import { closeSocketGracefully } from '../limits.js'
 import { type LoggedInConnection, logIn } from '../log-in.js'
 import { chooseEncryption, negotiateTls, openSocket } from '../transport.js'
 import type { WaitLimits } from './raw-connection.js'
-
-const TOO_MANY_CONNECTIONS = '53300'
 
 /**
  * Asks for GSSAPI encryption, as libpq does, and logs in on the same connection if the server declines.

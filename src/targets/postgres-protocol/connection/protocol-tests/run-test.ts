@@ -22,7 +22,7 @@ import {
   WITHOUT_CLOSE,
 } from '../../../../wire/client/test-messages.js'
 import type { ConnectionSettings } from '../../settings/connection-settings.js'
-import { ConnectFailure } from '../connect-failure.js'
+import { ConnectFailure, RELEASE_MS, TOO_MANY_CONNECTIONS } from '../connect-failure.js'
 import { runGssTest } from './gss-request.js'
 import { runLoginTest } from './login-test.js'
 import {
@@ -40,10 +40,6 @@ import {
  */
 const WAIT_FACTOR = 20
 const WAIT_MS_MIN = 2000
-
-/** How long a server may need to notice that a client has disconnected. */
-const RELEASE_MS = 400
-const TOO_MANY_CONNECTIONS = '53300'
 
 export interface TestedServer {
   readonly settings: ConnectionSettings
