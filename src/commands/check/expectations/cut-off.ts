@@ -2,7 +2,7 @@ import { hasFaultSteps } from '../../../core/fault-step.js'
 import type { StepRecord } from '../../../core/history.js'
 import { rerun } from '../../../triage/confirm/reruns.js'
 import { wasUnread } from './broken-responses.js'
-import { type CheckResults, formatCheckId } from './check-result.js'
+import { type CheckResults, formatCheckId, parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { replaceSteps, runEdited, startEditing } from './edited-plan.js'
@@ -38,11 +38,19 @@ export async function markCutOff(
     const run = await runEdited(edited, context)
     ends = findEnds(run)
     if (hasNewFailure(run.asRecorded, [expectations, masked?.expectations])) return false
-    const executed = new Set(omitted.map((number) => `step ${number}`))
-    for (const { section } of run.asRecorded.values()) executed.add(section)
+    const executed = new Set([...run.asRecorded.values()].map(({ section }) => section))
+    const isCleared = (one: Change): boolean => {
+      const number = `${(parseStepIndex(one) ?? -1) + 1}`
+      if (omitted.includes(number) || run.asRecorded.has(formatCheckId(one))) return true
+      // Without the omitted steps, a statement may have another right outcome, and so other checks.
+      const [before, now] = [
+        readExpected(verdict.run, Number(number) - 1),
+        readExpected(run, edited.origins.indexOf(number)),
+      ]
+      return executed.has(one.section) && before !== now
+    }
     const because = `it executes without step ${omitted.join(', ')}, whose recorded violation has ended the session`
-    for (const one of open)
-      if (executed.has(one.section) && open.delete(one)) evidence.set(one, because)
+    for (const one of open) if (isCleared(one) && open.delete(one)) evidence.set(one, because)
     return true
   }
   await rerun(runWithout, {
@@ -52,6 +60,13 @@ export async function markCutOff(
   const mark = (one: Change): Change =>
     evidence.has(one) ? { ...one, kind: 'flaky', evidence: evidence.get(one) } : one
   return { ...verdict, changes: verdict.changes.map(mark) }
+}
+
+/** The reference's outcomes of a step, or else the objects of its final state. */
+function readExpected({ trial }: CheckedRun, stepIndex: number): string {
+  const { records, state } = trial.evidence.reference
+  const objects = state.flatMap((one) => (one.kind === 'state' ? [...one.objects.keys()] : []))
+  return JSON.stringify(records[stepIndex]?.outcomes.map(({ kind }) => kind) ?? objects)
 }
 
 function hasEnded({ outcomes, status, isReopened }: StepRecord): boolean {

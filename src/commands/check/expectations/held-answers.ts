@@ -7,7 +7,7 @@ import { readEffects } from '../../../sql/effects.js'
 import { isRead } from '../../../sql/statement-kind.js'
 import { getBaseTypeName, parseDuckType } from '../../../values/types/duck-type.js'
 import { isFittingOid } from '../../../values/types/fitting-oid.js'
-import { findFixedSize, OID } from '../../../values/types/sql-types.js'
+import { COUNTERPARTS, findFixedSize, OID } from '../../../values/types/sql-types.js'
 import {
   ANSWER,
   type CheckLocation,
@@ -63,7 +63,8 @@ function listBetterAnswers(expected: Outcome | undefined, actual: Outcome): read
   const hasFullTag = expected.tag?.includes(' ') && expected.tag === actual.tag
   const columns =
     expected.kind === 'rows' && actual.kind === 'rows' ? listTypedColumns(expected, actual) : []
-  const isSized = actual.kind === 'rows' && hasTypeSizes(actual)
+  const isSized =
+    expected.kind === 'rows' && actual.kind === 'rows' && hasTypeSizes(expected, actual)
   return [
     ...(hasFullTag ? [FULL_TAG] : []),
     ...(isSized ? [SIZED] : []),
@@ -71,10 +72,13 @@ function listBetterAnswers(expected: Outcome | undefined, actual: Outcome): read
   ]
 }
 
-function hasTypeSizes({ columns }: Rows): boolean {
-  const fixed = columns.flatMap(({ type }) =>
-    type.kind === 'pg' && findFixedSize(type.oid) ? type : [],
-  )
+/** Only the columns that must have a fixed size count, so that the fix of a wrong type does not lose this check. */
+function hasTypeSizes({ columns: left }: Rows, { columns: right }: Rows): boolean {
+  const fixed = right.flatMap(({ type }, at) => {
+    const own = left[at]?.type
+    const oid = own?.kind === 'duckdb' ? COUNTERPARTS.get(own.name)?.oid : undefined
+    return type.kind === 'pg' && findFixedSize(oid ?? 0) && findFixedSize(type.oid) ? type : []
+  })
   return fixed.length > 0 && fixed.every(({ wrongSize }) => wrongSize === undefined)
 }
 

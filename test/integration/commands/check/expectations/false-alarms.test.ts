@@ -246,6 +246,20 @@ describe('a response that cannot be read', () => {
     expect(fails).toBe(true)
   })
 
+  test('does not excuse a check that is missing for another reason', async () => {
+    const open: Target['open'] = async (...where) => {
+      const session = await two.honest.open(...where)
+      const send: typeof session.send = async (sent, limits) => {
+        const reply = await session.send(sent, limits)
+        return sent.sql.includes('300') ? { ...reply, status: undefined } : reply
+      }
+      return { ...session, send }
+    }
+    const now = garbling(true, { ...replacing('never sent', ''), open })
+    const { changes } = await recordAndCheck(two, plan, [garbling(false), now])
+    expect(changes).toContain('regression step 5 status')
+  })
+
   test('does not excuse a new bug after it', async () => {
     const now = garbling(false, replacing('300', 'SELECT 301 AS n'))
     const { changes } = await recordAndCheck(two, plan, [garbling(true), now])
