@@ -28,7 +28,7 @@ export function classifyError(outcome: Outcome): string | undefined {
       /Failed to commit(?: DuckLake transaction\.|:)|"[^"]*"|'[^']*'|[^\s\d_/]{0,100}[\d_/]\S*|failed: .*/g,
       '',
     )
-    .match(/[A-Za-z]{2,}/g)
+    .match(/[A-Za-z]{2,100}/g)
   return words?.slice(0, ERROR_WORDS_MAX).join(' ')
 }
 

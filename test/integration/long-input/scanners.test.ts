@@ -1,4 +1,5 @@
-import { describe, expect, test } from 'vitest'
+import { setFlagsFromString } from 'node:v8'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { UsageError } from '../../../src/core/errors.js'
 import {
   buildText,
@@ -131,5 +132,8 @@ test.each([
   ['readers of values and messages', VALUE_SCANNERS, LONG_TOKENS],
   ['importers', IMPORTERS, LONG_TOKENS.slice(0, 1)],
 ])('the %s read a token of 9 million characters', { tags: 'slow' }, async (_, scanners, shapes) => {
+  // V8 does this by itself in a process that has compiled many patterns.
+  setFlagsFromString('--no-regexp-optimization')
+  onTestFinished(() => setFlagsFromString('--regexp-optimization'))
   expect(await listFailures(scanners, shapes, readsLongToken)).toEqual([])
 })

@@ -247,15 +247,16 @@ describe('a response that cannot be read', () => {
   })
 
   test('does not excuse a check that is missing for another reason', async () => {
+    const inner = replacing('never sent', '')
     const open: Target['open'] = async (...where) => {
-      const session = await two.honest.open(...where)
+      const session = await inner.open(...where)
       const send: typeof session.send = async (sent, limits) => {
         const reply = await session.send(sent, limits)
         return sent.sql.includes('300') ? { ...reply, status: undefined } : reply
       }
       return { ...session, send }
     }
-    const now = garbling(true, { ...replacing('never sent', ''), open })
+    const now = garbling(true, { ...inner, open })
     const { changes } = await recordAndCheck(two, plan, [garbling(false), now])
     expect(changes).toContain('regression step 5 status')
   })
