@@ -69,13 +69,13 @@ export function applyRecordedSettings(
 /** Describes each setting of the server that differs from the recorded one. Throws UsageError if some cases are recorded again. */
 export function listChangedSettings(
   { settings: before }: Manifest,
-  { serverSettings: now = {} }: CheckContext,
+  { serverSettings: now }: CheckContext,
   isUpdate?: boolean,
 ): readonly string[] {
   const show = (value: string | undefined): string =>
     value === undefined ? "DuckDB's default" : `"${value}"`
   const changes = Object.keys({ ...before, ...now }).flatMap((name) =>
-    before && before[name] !== now[name]
+    before && now && before[name] !== now[name]
       ? `the server's setting ${name} has changed from ${show(before[name])} to ${show(now[name])}`
       : [],
   )

@@ -47,7 +47,7 @@ export interface OpenedSides {
   /** The same reference with the baseline in place of the subject. */
   readonly baseline?: Sides
   readonly endpoints?: OpenedSide['endpoints']
-  /** The subject's settings that change results, and are not the reference's defaults. */
+  /** The subject's settings that change results, and are not the reference's defaults. Undefined if their versions differ. */
   readonly serverSettings?: SettingValues
   /** Runs the `--restart` command if the subject needs it. */
   readonly restart?: RetryPolicy['restart']
@@ -401,10 +401,16 @@ class Opener {
       this.readSettings(first),
       this.readSettings(right),
     ])
-    // Between two versions of standalone DuckDB, another default is a change to report.
-    const isServer = !isStandalone({ target: right.target.facts })
-    const serverSettings = isServer ? listOwnSettings(initial, actual) : {}
-    const left = await this.reopenReference(first, this.specs.recordedSettings ?? serverSettings)
+    // Another DuckDB version has other defaults, which are no choice of the user.
+    const [own, other] = [first, right].map(
+      ({ target }) => /^\d+\.\d+/.exec(target.facts.duckdb ?? '')?.[0],
+    )
+    const isAlike = own === other && !isStandalone({ target: right.target.facts })
+    const serverSettings = isAlike ? listOwnSettings(initial, actual) : undefined
+    const left = await this.reopenReference(
+      first,
+      this.specs.recordedSettings ?? serverSettings ?? {},
+    )
     const expected = left === first ? initial : await this.readSettings(left)
     for (const detail of describeSettingDifferences(expected, actual))
       this.report(buildNote(right.target.facts.name, detail))
