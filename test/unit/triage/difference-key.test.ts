@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { buildKnownCase } from '../../../src/commands/known/known-case.js'
 import type { Evidence, History } from '../../../src/core/history.js'
 import type { MismatchCode } from '../../../src/core/mismatch-code.js'
+import { LOCATION } from '../../../src/core/mismatch-location.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { statement } from '../../../src/core/statement.js'
 import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
@@ -132,4 +133,33 @@ test.each([
 test('an entry that an earlier version wrote for concurrent clients still matches', () => {
   const { known } = accepted('kind=value skeleton="" types="" shows="another value"')
   expect(coversDifference(known.match, buildKeyWithoutStep('value', 'wrong-value'))).toBe(true)
+})
+
+test('the symptom of a wrong error does not depend on the other faults of its response', () => {
+  const error: Outcome = { kind: 'error', errorClass: 'catalog', message: 'no such table' }
+  const show = (found: object, ...later: Outcome[]) => {
+    const withOutcomes = (name: string, ...outcomes: Outcome[]) => {
+      const history = historyOf(name, error)
+      return { ...history, records: history.records.map((one) => ({ ...one, outcomes })) }
+    }
+    const step = { kind: 'statement', session: 'a', statement: statement(READ) } as const
+    const evidence: Evidence = {
+      plan: { sessions: [{ name: 'a', node: 'any' }], steps: [step], features: [] },
+      reference: withOutcomes('reference', error, ...later.map(() => ROWS)),
+      subject: withOutcomes('subject', error, ...later),
+    }
+    const texts = { summary: '', reference: '', subject: '', ignored: [] }
+    const mismatch = {
+      kind: 'mismatch',
+      mismatch: 'protocol',
+      stepIndex: 0,
+      ...texts,
+      ...found,
+    } as const
+    return buildDifferenceKey('differential', mismatch, { evidence, types: new Map() }).shows
+  }
+  const missing = { code: 'sqlstate-missing' }
+  expect(show(missing, { kind: 'violation', what: 'garbage', hex: '00' })).toBe(show(missing))
+  const internal = { mismatch: 'error-class', code: 'sqlstate-internal', [LOCATION]: { answer: 0 } }
+  expect(show(internal, { kind: 'done', affected: 1 })).toBe(show(internal))
 })

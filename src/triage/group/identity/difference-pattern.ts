@@ -262,6 +262,9 @@ function listEquivalentSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): 
 }
 
 function describeProtocolViolation(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
+  // A violation in the same response is another bug.
+  if (mismatch.code === 'sqlstate-missing')
+    return buildUntypedPattern(formatStoredSummary(mismatch))
   const outcomes = pairOutcomes(evidence, mismatch).flatMap(
     ([, theirs]) => showViolation(theirs, mismatch.facts?.detail) ?? [],
   )
