@@ -6,7 +6,7 @@ import {
 } from '../values/postgres/pg-array-text.js'
 import { decodeBinaryNumeric } from '../values/postgres/pg-numeric.js'
 import { parseDuckType } from '../values/types/duck-type.js'
-import { findPgTypeByOid, type PgKind } from '../values/types/sql-types.js'
+import { findFixedSize, findPgTypeByOid, type PgKind } from '../values/types/sql-types.js'
 import {
   buildDataRow,
   type Cell,
@@ -388,5 +388,5 @@ export function splitAtTopLevelCommas(text: string): readonly string[] {
 
 /** Changes a column's declared type but not its values. */
 function overrideColumnOid(oid: number): (column: DescribedColumn) => DescribedColumn {
-  return (column) => ({ ...column, oid, modifier: -1 })
+  return (column) => ({ ...column, oid, size: findFixedSize(oid) ?? -1, modifier: -1 })
 }

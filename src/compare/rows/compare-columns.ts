@@ -59,7 +59,7 @@ export function assertColumn(
   const isPrecision = wrongType?.code === 'lost-precision'
   // A separate assertion, so that a narrow type does not hide a later wrong one.
   const narrow = !wrongType && findNarrowType(column, other, rules.profile)
-  const wrongSize = !wrongType && findWrongSize(other)
+  const wrongSize = !wrongType && !narrow && findWrongSize(other)
   return [
     ...(isWrittenName(column.name)
       ? [buildAssertion(`name:${at + 1}`, findWrongName(column, other, at))]

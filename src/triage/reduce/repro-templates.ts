@@ -198,6 +198,15 @@ function buildTrivialPlans(
   const often = Array<Plan>(times).fill(alone({ ...sent, sql: 'SELECT 1' }))
   if (isFlaky && isUnanswered(mismatch)) return [often]
   literals.unshift(...often)
+  // Hangs and crashes are not reduced further, so check here whether the endpoint lacks the
+  // extended protocol entirely or ignores Flush.
+  if (isUnanswered(mismatch) && sent.delivery !== 'simple' && sent.delivery !== 'copy') {
+    const one: Statement = { sql: 'SELECT 1', params: [], delivery: 'extended' }
+    const { messages } = sent.wire ?? {}
+    if (mismatch.mismatch === 'hang' && messages?.includes('H'))
+      literals.unshift(alone({ ...one, wire: { messages } }))
+    literals.unshift(alone(one))
+  }
   if (statementKind(step.statement.sql) !== 'SELECT' || mismatch.mismatch === 'value')
     return [literals]
   const plain = PLAIN_QUERIES.map((sql): Statement => ({ ...sent, sql }))

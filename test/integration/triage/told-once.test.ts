@@ -318,7 +318,7 @@ ${batch('INSERT INTO t VALUES (1); INSERT INTO t VALUES (2)')}${batch('INSERT IN
   const refusing = mistakenTarget(two.honest, (sql) =>
     /[\w)];\s*\w/.test(sql) ? `SELECT error('syntax error at or near "INSERT"')` : sql,
   )
-  expect((await triageText(text, HONEST, refusing)).cases).toHaveLength(2)
+  expect((await triageText(text, HONEST, refusing)).cases).toEqual(['SELECT 0; SELECT 0'])
 })
 
 test('an error is not blamed on the protocol mode in which the server also continues after it', async () => {

@@ -60,6 +60,7 @@ const UNSEEN: readonly (readonly [name: RegExp, sql: RegExp, reason: string])[] 
   [/^drop-(?:default|not-null)/, /SET (?:DEFAULT|NOT NULL)/, 'the main statement removes it'],
   [/^DETACH/, /^(?:INSERT|COMMIT|ROLLBACK)/, 'the database is detached either way'],
   [/^sequence after a rollback/, /^ROLLBACK/, 'no transaction undoes a sequence'],
+  [/^a failure after BEGIN/, /^ROLLBACK/, 'a COMMIT rolls an aborted transaction back too'],
   [/temporary table/, /^DROP TABLE staged/, 'it only cleans up'],
   [/./, /^(?:RESET VARIABLE|SET TimeZone = 'UTC')/, 'it only cleans up'],
   [/^SET /, /= (?:false|'ASC'|'NULLS_LAST'|'')$/, 'it only cleans up'],

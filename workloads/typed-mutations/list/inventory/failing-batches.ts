@@ -5,7 +5,7 @@ import { DUCKDB, expectError } from '../writes.js'
 interface First extends Entry {
   readonly sql: string
   readonly before?: string
-  readonly after?: string
+  readonly after?: readonly string[]
 }
 
 const FIRSTS = listEntries<First>({
@@ -18,7 +18,7 @@ const FIRSTS = listEntries<First>({
   ALTER: { sql: 'ALTER TABLE t# ALTER COLUMN k SET DEFAULT 2' },
   DROP: { sql: 'DROP VIEW IF EXISTS v#' },
   SET: { sql: "SET TimeZone = 'UTC'" },
-  BEGIN: { needs: ['transactions'], sql: 'BEGIN', after: 'ROLLBACK' },
+  BEGIN: { needs: ['transactions'], sql: 'BEGIN', after: ['ROLLBACK', 'SELECT k FROM t#'] },
   COMMIT: { needs: ['transactions'], before: 'BEGIN', sql: 'COMMIT' },
   ROLLBACK: { needs: ['transactions'], before: 'BEGIN', sql: 'ROLLBACK' },
 })
