@@ -61,8 +61,12 @@ const wrongCheckQuery: Explanation = {
 }
 
 const neededVariations: Explanation = {
-  refine: (finding, { found, context: { sides }, investigation }) =>
-    attachVariations(finding, { found, sides, investigation }),
+  refine(finding, { waiting: { difference, original }, found, context: { sides }, investigation }) {
+    // The statement that stands for a request has no variations. The case that first failed has them.
+    const first = difference.isAboutRequest && original
+    const varied = first ? { ...first, trial: { evidence: first.evidence, verdicts: [] } } : found
+    return attachVariations(finding, { found: varied, sides, investigation })
+  },
 }
 
 const alsoInBaseline: Explanation = {
