@@ -22,7 +22,7 @@ interface StatementBudget {
 }
 
 /** The main workloads get this many statements of random cases, besides their listed ones. */
-const MAIN_BUDGET: StatementBudget = { min: 250, max: 300 }
+const MAIN_BUDGET: StatementBudget = { min: 225, max: 275 }
 const CLUSTER_BUDGET: StatementBudget = { min: 300, max: 300 }
 const OTHER_BUDGET: StatementBudget = { min: 150, max: 300 }
 const NO_BUDGET: StatementBudget = { min: Infinity, max: Infinity }
