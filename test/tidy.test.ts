@@ -256,9 +256,7 @@ test('only the readers of stored files import their migrations', () => {
 
 test('only the computation of ids imports the sentences that they hash', () => {
   const importers = all.filter(({ to }) => to.endsWith('/stored-sentences.js'))
-  expect(new Set(importers.map(({ file }) => dirname(file)))).toEqual(
-    new Set(['src/triage/group/identity']),
-  )
+  expect(new Set(importers.map(({ file }) => dirname(file)))).toEqual(new Set(['src/triage/key']))
 })
 
 test('only migrations and the reader of match lines parse stored symptoms', () => {
@@ -276,7 +274,7 @@ test('only triage/excuse/ writes excuses, and the other stages cannot reach the 
   const writing = sources('src').filter((file) => /\.addExcuse\(/.test(textOf(file)))
   expect(writing).toEqual(['src/triage/excuse/excuses.ts'])
   const stages = readdirSync(join(root, 'src/triage')).filter((name) => !name.endsWith('.ts'))
-  expect(stages.toSorted()).toEqual(['confirm', 'excuse', 'explain', 'group', 'reduce'])
+  expect(stages.toSorted()).toEqual(['confirm', 'excuse', 'explain', 'group', 'key', 'reduce'])
   const reaching = all.filter(
     ({ file, to }) =>
       /^src\/triage\/(?:confirm|reduce|explain|group)\//.test(file) &&

@@ -4,12 +4,12 @@ import { duckdbGrammar } from '../../src/targets/duckdb/grammar.js'
 import { isolateDifference } from '../../src/triage/confirm/isolate.js'
 import { KnownDifferences } from '../../src/triage/excuse/known/known-differences.js'
 import { listCaseDifferences } from '../../src/triage/group/differences.js'
+import type { FoundMismatch } from '../../src/triage/key/culprit.js'
+import { reduceAndConfirmCase } from '../../src/triage/reduce/shrink.js'
 import {
   buildMismatchSignature,
-  type FoundMismatch,
   findReproducedMismatch,
-} from '../../src/triage/group/identity/signature.js'
-import { reduceAndConfirmCase } from '../../src/triage/reduce/shrink.js'
+} from '../../src/triage/reduce/signature.js'
 import { truncateAtMismatch } from '../../src/triage/reduce/up-to-mismatch.js'
 import { listCandidates, listEarlierFindings, matchesPatterns } from './attribution.js'
 import type { Bug } from './bug.js'

@@ -9,7 +9,7 @@ import { readOneLine } from './one-line-text.js'
 
 /** One pair such as `oracle=differential` or `skeleton="SELECT ..."`. A quoted value is a JSON string. */
 const PAIR =
-  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|effect|cause|request|lost|running|exact)=("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"]+)(?:[ \t]+|$)/y
+  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|effect|cause|request|alike|lost|running|exact)=("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"]+)(?:[ \t]+|$)/y
 
 export const ANY_STATEMENT = 'any'
 
@@ -19,7 +19,7 @@ export function readMatch(text: string): KnownMatch | undefined {
   const kinds = pairs && readKinds(pairs.get('kind') ?? '')
   const skeleton = pairs?.get('skeleton')?.trim()
   if (!pairs || !kinds || skeleton === undefined) return undefined
-  const { kind: _, types, uses, running, ...rest } = Object.fromEntries(pairs)
+  const { kind: _, types, uses, running, alike, ...rest } = Object.fromEntries(pairs)
   const { format: named, effect: given, lost: extent, ...texts } = rest
   const lost = LOSS_EXTENTS.find((one) => one === extent)
   const effect = DATA_EFFECTS.find((one) => one === given)
@@ -38,6 +38,7 @@ export function readMatch(text: string): KnownMatch | undefined {
     ...(effect && { effect }),
     ...(lost && { lost }),
     ...(running !== undefined && { running: splitList(running) }),
+    ...(alike !== undefined && { alike: splitList(alike) }),
     ...(types !== undefined && { types: splitList(types) }),
     ...(uses !== undefined && { uses: uses.split(' ').filter((use) => use !== '') }),
   }
@@ -94,6 +95,7 @@ export function printMatch(match: KnownMatch): string {
     effect: match.effect,
     cause: match.cause,
     request: match.request,
+    alike: match.alike?.join(', '),
     lost: match.lost,
     running: match.running?.join(', '),
     exact: match.exact,

@@ -13,7 +13,7 @@ export interface Known {
   readonly applies: readonly KnownCondition[]
   readonly match: KnownMatch
   /**
-   * The result ids of the original finding (triage/group/identity/answers-id.ts). A mismatch with one of
+   * The result ids of the original finding (triage/key/exact.ts). A mismatch with one of
    * these ids needs no reduction.
    */
   readonly answers?: readonly string[]
@@ -49,9 +49,9 @@ export interface KnownMatch {
   readonly skeleton: string
   /** The distinct types of the statement's columns and parameters, in order of appearance. */
   readonly types?: readonly string[]
-  /** The symptom (triage/group/identity/difference-pattern.ts), such as `DOUBLE: rounded`. */
+  /** The symptom (triage/key/symptom.ts), such as `DOUBLE: rounded`. */
   readonly shows?: string
-  /** The class of the expected value, such as `BC` (triage/excuse/known/edge-value.ts). Absent: any value. */
+  /** The class of the expected value, such as `BC` (triage/key/edge-value.ts). Absent: any value. */
   readonly edge?: string
   /** Absent: any format. */
   readonly format?: ValueFormat
@@ -63,7 +63,7 @@ export interface KnownMatch {
    */
   readonly missing?: string
   /**
-   * The change between two DuckDB versions (triage/group/identity/change-text.ts), such as `an error:
+   * The change between two DuckDB versions (triage/key/change-text.ts), such as `an error:
    * Binder Error: ...`.
    */
   readonly change?: string
@@ -83,6 +83,11 @@ export interface KnownMatch {
   readonly cause?: string
   /** The form of request in which any statement fails. `shows` is then its `response`. */
   readonly request?: string
+  /**
+   * What `known add` has tried with the same result: with `cause`, the settings, and otherwise the types
+   * of a query for a single value.
+   */
+  readonly alike?: readonly string[]
   /** What a lost connection took with it. `connection` does not cover `server`. */
   readonly lost?: LossExtent
   /** For an outage: the kinds of statement that were in flight. It covers an outage with one of them in flight. */
@@ -96,7 +101,7 @@ export type LossExtent = (typeof LOSS_EXTENTS)[number]
 
 /** How a request has failed, without anything that depends on its statement. */
 export interface RequestFailure {
-  /** The words of a `@delivery` line, and those of `parameters`, `batch` and `RETURNING` that describe its SQL. */
+  /** The words of a `@delivery` line, and those that describe its SQL, such as `batch`. */
   readonly form: string
   /** Example: `unknown connection-lost`. */
   readonly response: string

@@ -198,6 +198,8 @@ export interface MismatchFacts {
   readonly despite?: ResponseClaim
   /** For a node that has stopped, the steps that write, from the last one that is known to have reached it. */
   readonly suspectSteps?: readonly number[]
+  /** For a node that has stopped, the first step whose effect it lacks. */
+  readonly missedStep?: number
   /** The statements of concurrent clients that name a wrong row, each with its session and node. */
   readonly touches?: readonly string[]
   /** In a series of faults, the round after which the data first differed: `round 2 (kill n3)`. */

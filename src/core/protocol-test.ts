@@ -7,14 +7,14 @@ export const ROUTINE_TESTS = [
 ] as const
 
 /** Logins with settings in the startup message, and with a request for protocol 3.2. */
-const LOGIN_TESTS = ['login-settings', 'newer-protocol'] as const
+export const LOGIN_TESTS = ['login-settings', 'newer-protocol'] as const
 
 export type LoginTestName = (typeof LOGIN_TESTS)[number]
 
 /** Valid requests that few clients send. A server may crash or ban the client, so a run sends each once, after the basics. */
-export const RARE_TESTS = ['gss-request', 'function-call', ...LOGIN_TESTS] as const
+export const RARE_TESTS = ['gss-request', 'function-call'] as const
 
-export const VALID_TESTS = [...ROUTINE_TESTS, ...RARE_TESTS] as const
+export const VALID_TESTS = [...ROUTINE_TESTS, ...RARE_TESTS, ...LOGIN_TESTS] as const
 
 export type ValidTestName = (typeof VALID_TESTS)[number]
 

@@ -52,6 +52,7 @@ const factsSchema = z
     isQueryOnly: z.boolean(),
     despite: z.enum(RESPONSE_CLAIMS),
     suspectSteps: z.array(z.number()).readonly(),
+    missedStep: z.number(),
     touches: texts,
     round: z.string(),
     modes: texts,

@@ -30,13 +30,13 @@ import {
   type Finding,
   type Observation,
 } from './group/finding.js'
-import { computeResultsId } from './group/identity/answers-id.js'
-import { buildDifferenceKey, type DifferenceKey } from './group/identity/difference-key.js'
-import { getCulpritSql } from './group/identity/signature.js'
 import { getWaitingGroup, Queue, type WaitingDifference } from './group/queue.js'
 import { type FindingPlace, Reductions } from './group/reductions.js'
-import { buildSymptomKey, Repeats } from './group/repeats.js'
+import { Repeats } from './group/repeats.js'
 import { buildUnreduced } from './group/unreduced.js'
+import { getCulpritSql } from './key/culprit.js'
+import { computeResultsId } from './key/exact.js'
+import { buildDifferenceKey, buildSymptomKey, type DifferenceKey } from './key/key.js'
 import { getStepSql } from './reduce/plans/transactions.js'
 
 const LONG_CASE_STEPS = 100
@@ -46,7 +46,7 @@ type Concluded = Pick<WaitingDifference, 'difference' | 'original'>
 /** Records what each mismatch turns out to be: a finding, a repeat of one, or something that has an excuse. */
 export class Conclusions {
   /** The mismatches that have no conclusion yet. */
-  readonly queue = new Queue()
+  readonly queue: Queue
   readonly repeats = new Repeats()
   /** Maps each symptom to the id of the finding that was reported for it without triage. */
   private readonly untriaged = new Map<string, string>()
@@ -72,6 +72,7 @@ export class Conclusions {
     private readonly record: FindingsRecord,
     private readonly losses: Losses,
   ) {
+    this.queue = new Queue(options.known)
     const { before = [] } = options
     const closed = before.flatMap((event) => (event.type === 'finding-closed' ? event : []))
     this.repeats.addLogged(before)
@@ -124,9 +125,10 @@ export class Conclusions {
     if (waiting.difference.data) this.damagedCases.add(formatCase(waiting.from))
   }
 
-  /** Whether a mismatch would be printed as a finding of its own, although triage has explained one like it. */
+  /** Whether a mismatch would be printed as a finding of its own, although triage or a known difference has explained one like it. */
   isExplainedElsewhere(waiting: WaitingDifference): boolean {
     if (this.count === 0 || waiting.difference.regressionGroup !== undefined) return false
+    if (this.queue.resemblesKnown(waiting)) return true
     if (!this.explained.has(getWaitingGroup(waiting))) return false
     const { sides } = this
     const { group } = findPlace(buildUnreduced(waiting, { sides, from: undefined }), sides)
@@ -338,6 +340,11 @@ export class Conclusions {
       return void this.record.finding(conclusion, waiting)
     }
     const { id, attribution, reduction, case: reduced } = conclusion
+    // Its reduction has run out of time before it could match.
+    const isCut =
+      this.options.isTimed && !reduction?.minimal && !conclusion.request && !conclusion.replaces
+    if (isCut && this.count > 0 && this.queue.resemblesKnown(waiting))
+      return void this.reportUntriaged([waiting])
     const elsewhere = describeExternalBlame({ blame: attribution?.blame })
     const isMinimal = reduction?.minimal === true
     const member = {

@@ -42,7 +42,8 @@ test('a node that stops is one finding, and a bug that does not need that node i
     { mismatch: { code: 'node-stopped' }, case: expect.stringContaining('ADD COLUMN a') },
     { mismatch: { code: 'wrong-value' }, status: 'confirmed' },
   ])
-  expect(stdout).toMatch(/Node \S+ stopped applying writes/)
+  expect(stdout).toContain('A node stopped applying writes at ALTER TABLE innocent ADD COLUMN a')
+  expect(stdout).not.toContain('CREATE VIEW later')
   expect(stdout).toContain('✓ b.sql')
 })
 
@@ -71,12 +72,12 @@ test('check blames only the case that stops a node, and --update then records no
   const check = (flags: string) => goldeneye(place, ['check', ...flags.split(' ')])
   const update = '--update --workload first --workload second --runs 1 --subject lab:nodes=2'
   const stopped = await check(`${update},mutant=follower-stops-applying`)
-  expect(stopped.stderr).toMatch(/node \S+ stopped applying writes.*ADD COLUMN a/s)
+  expect(stopped.stderr).toMatch(/node \S+ stopped applying writes.*first write.*ADD\s+COLUMN a/s)
   expect(stopped.code).toBe(2)
   expect(readdirSync(place.folder, { recursive: true }).join()).not.toContain('.expected')
   expect((await check(update)).code).toBe(0)
   const { code, stdout } = await check(`--subject ${STOPPING_LAB},nodes=2 --reduce-budget 0s`)
-  expect(stdout).toMatch(/Node \S+ stopped applying writes/)
+  expect(stdout).toMatch(/node \S* ?stopped applying writes/i)
   expect(stdout).toContain('1 check regressed in 1 case')
   expect(code).toBe(1)
 })

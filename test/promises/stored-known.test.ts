@@ -9,7 +9,7 @@ import { lab } from '../../src/targets/profile/lab.js'
 import type { KnownCase } from '../../src/triage/excuse/known/known-case.js'
 import { KnownDifferences } from '../../src/triage/excuse/known/known-differences.js'
 import { loadKnown } from '../../src/triage/excuse/known/load.js'
-import { buildDifferenceKey } from '../../src/triage/group/identity/difference-key.js'
+import { buildDifferenceKey } from '../../src/triage/key/key.js'
 import { evidenceOf, type Side, stateOf } from '../unit/oracles/evidence.js'
 import { storedCopy, storedPath, storedText } from './stored.js'
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runReportCommand } from '../../src/cli/handlers/report/report.js'
-import { addKnownDifference } from '../../src/commands/known/known-add.js'
+import { addKnownDifferences } from '../../src/commands/known/known-add.js'
 import { requireFindingCaseFile } from '../../src/commands/shared/inputs/case-files.js'
 import { applyOriginalTargets } from '../../src/commands/shared/inputs/one-case.js'
 import { countKnownUse } from '../../src/report/known.js'
@@ -68,7 +68,7 @@ test('a finding is accepted as a known difference from the record of its run', a
     expires: '2999-12-31',
   }
   const flags = { ...metadata, out: storedPath('runs'), known: newFolder() }
-  const { code, stdout } = await printedBy(() => addKnownDifference('GE-fa5f5fab', flags))
+  const { code, stdout } = await printedBy(() => addKnownDifferences(['GE-fa5f5fab'], flags))
   expect(code).toBe(0)
   const written = readFileSync(stdout.trim(), 'utf8')
   expect(written).toBe(storedText('corpus/known/order-select.case.sql'))

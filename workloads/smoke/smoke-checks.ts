@@ -1,6 +1,7 @@
 import {
   type Capability,
   COLUMN_TYPES,
+  LOGIN_TESTS,
   type Plan,
   planOfSessions,
   planOfStatements,
@@ -44,8 +45,10 @@ export function buildSmokeChecks(
     ...PREPARATIONS.map(planReuse),
     planOfStatements(COMMENTS),
     ...batchIntoPlans(FUNCTION_CALLS.map((call) => statement(`SELECT ${call} AS v`))),
-    planOfStatements(
-      ROUTINE_TESTS.map((name) => statement('SELECT 1', { protocolTest: { kind: 'valid', name } })),
+    ...[ROUTINE_TESTS, LOGIN_TESTS].map((names) =>
+      planOfStatements(
+        names.map((name) => statement('SELECT 1', { protocolTest: { kind: 'valid', name } })),
+      ),
     ),
   ]
   if (!has('schemas') || !hasReference)

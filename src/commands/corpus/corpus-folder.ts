@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { slugify } from '../../cases/case-name.js'
 import { UsageError } from '../../core/errors.js'
 import { findArchive, isFolder } from '../../core/files/file-tree.js'
 import { findUnusedPath } from '../../core/files/new-files.js'
 import { writeWholeFile } from '../../core/files/write-file.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
-import { slugify } from '../../triage/group/identity/case-name.js'
 import { looksLikeFolder } from '../shared/inputs/case-files.js'
 import { type Inputs, type InputsOptions, loadInputs } from '../shared/inputs/load-inputs.js'
 

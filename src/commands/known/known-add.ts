@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { printVerifiedCase } from '../../cases/case-file.js'
+import { buildCaseSlug, slugify } from '../../cases/case-name.js'
 import { getCaseDisplayName } from '../../cases/import/load.js'
 import { readConditions } from '../../cases/known-conditions.js'
 import { isDay } from '../../cases/known-header.js'
@@ -10,14 +11,14 @@ import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { statementsOf } from '../../core/plan.js'
 import { buildTitle } from '../../report/headline/headline.js'
+import type { RunSummary } from '../../report/summary.js'
 import { printLine, printStderrLine } from '../../report/terminal/lines.js'
 import { expandSpellings } from '../../triage/excuse/known/known-case.js'
 import { mayDependOnEarlierSteps } from '../../triage/excuse/known/known-differences.js'
 import { isExpired } from '../../triage/excuse/known/known-events.js'
 import { loadKnown } from '../../triage/excuse/known/load.js'
 import { coversByEntry, showsIgnored } from '../../triage/excuse/known/own-case.js'
-import { buildCaseSlug, slugify } from '../../triage/group/identity/case-name.js'
-import { listPrograms } from '../../triage/group/identity/difference-key.js'
+import { listPrograms } from '../../triage/key/key.js'
 import { writeCase } from '../corpus/corpus-folder.js'
 import {
   loadOnlyCase,
@@ -25,7 +26,13 @@ import {
   readFindingRecord,
 } from '../shared/inputs/one-case.js'
 import type { CommandOptions } from '../shared/options.js'
-import { buildKnownCase, type KnownMetadata, readRecordedDifference } from './known-case.js'
+import { findNeeds } from './find-needs.js'
+import {
+  buildKnownCase,
+  type KnownMetadata,
+  type ObservedDifference,
+  readRecordedDifference,
+} from './known-case.js'
 import { getTodayIsoDate, resolveKnownFolder } from './known-folder.js'
 import { observeNewDifference } from './observe-difference.js'
 
@@ -45,11 +52,29 @@ export async function addKnownDifferences(
   const files: string[] = []
   for (const word of words)
     files.push((await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })).file)
-  for (const file of files) readCountedFinding(file)
+  const runs = new Map<string, RunSummary>()
+  const records = files.map((file) => readCountedFinding(file, runs))
+  parseKnownMetadata(flags)
+  const recorded = records.flatMap((record, at) => {
+    const found = record && readRecordedDifference(record)
+    const hasCrash = record?.run.findings.some(
+      ({ hasDied, sighting }) => hasDied || sighting?.lost === 'server',
+    )
+    const mayRerun = !hasCrash && record?.run.started.config.reduceBudgetMs !== 0
+    return found ? { file: files[at] ?? '', found, mayRerun } : []
+  })
+  const differences = new Map([
+    ...recorded.map(({ file, found }) => [file, found] as const),
+    ...(await findNeeds(recorded, flags)),
+  ])
   let exitCode: number = EXIT.agree
-  for (const word of words) exitCode = Math.max(exitCode, await addKnownDifference(word, flags))
-  const named = new Set(files.map((file) => readFindingRecord(file)?.finding.id))
-  for (const { finding, run } of files.flatMap((file) => readFindingRecord(file) ?? []))
+  for (const [at, word] of words.entries())
+    exitCode = Math.max(
+      exitCode,
+      await addKnownDifference(word, flags, differences.get(files[at] ?? '')),
+    )
+  const named = new Set(records.map((record) => record?.finding.id))
+  for (const { finding, run } of records.filter((one) => one !== undefined))
     for (const one of run.findings) {
       if ((one.cause ?? one.id) !== (finding.cause ?? finding.id) || named.has(one.id)) continue
       named.add(one.id)
@@ -60,26 +85,28 @@ export async function addKnownDifferences(
   return exitCode
 }
 
-/**
- * `goldeneye known add`: marks a difference as known, using its run's record. A case without a
- * record is run first.
- */
-export async function addKnownDifference(word: string, flags: KnownAddFlags): Promise<number> {
+/** Marks one difference as known. A case without a record is run first. */
+async function addKnownDifference(
+  word: string,
+  flags: KnownAddFlags,
+  recorded: ObservedDifference | undefined,
+): Promise<number> {
   const metadata = parseKnownMetadata(flags)
   const folder = resolveKnownFolder(flags, loadConfig(flags.config).knownDifferences)
   const accepted = existsSync(folder) ? await loadKnown(folder) : []
-  const { file, loaded } = await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })
-  const record = readCountedFinding(file)
-  const found =
-    (record && readRecordedDifference(record)) ??
-    (await observeNewDifference(loaded.case, flags, accepted))
+  const { loaded } = await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })
+  const found = recorded ?? (await observeNewDifference(loaded.case, flags, accepted))
   if (typeof found === 'string') {
     printStderrLine(`${getCaseDisplayName(word)}: ${found}`)
     return EXIT.inconclusive
   }
   const known = buildKnownCase(found, metadata, flags)
   const { change, skeleton, shows, after, edge, effect, request } = known.header.known.match
-  const key = { request: found.request, ...found.sighting, programs: listPrograms(found.case.plan) }
+  const key = {
+    ...found.sighting,
+    request: found.request ?? found.sighting.request,
+    programs: listPrograms(found.case.plan),
+  }
   const there = accepted.flatMap(expandSpellings).find((one) => {
     const { match } = one.known
     return (
@@ -121,7 +148,11 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
     printStderrLine(
       `this known difference accepts "${shows ?? 'wrong rows'}" at every ${skeleton} after writes like its own, even if a different bug causes it`,
     )
-  if (skeleton === ANY_STATEMENT && !found.cause)
+  if (found.alike)
+    printStderrLine(
+      `this known difference accepts the same failure with: ${found.alike.join(', ')}`,
+    )
+  else if (skeleton === ANY_STATEMENT && !found.cause)
     printStderrLine(
       `this known difference accepts "${change ?? shows}" in every statement${request ? ` that is sent as ${request}` : ''}`,
     )
@@ -139,8 +170,11 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
 }
 
 /** Whatever fails a command can be accepted, even if it was not rerun. Throws UsageError for any other unconfirmed finding. */
-function readCountedFinding(file: string): ReturnType<typeof readFindingRecord> {
-  const record = readFindingRecord(file)
+function readCountedFinding(
+  file: string,
+  runs: Map<string, RunSummary>,
+): ReturnType<typeof readFindingRecord> {
+  const record = readFindingRecord(file, runs)
   if (record?.finding.observed === undefined) readConfirmedMismatch(file)
   return record
 }

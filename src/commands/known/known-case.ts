@@ -16,13 +16,10 @@ import { skeleton } from '../../sql/skeleton.js'
 import { buildCauseMatch } from '../../triage/excuse/known/cause-match.js'
 import type { KnownCase } from '../../triage/excuse/known/known-case.js'
 import { migrateKnown } from '../../triage/excuse/known/load.js'
-import { hashExactCase } from '../../triage/excuse/known/own-case.js'
 import { buildSystematicMatch } from '../../triage/excuse/known/systematic-match.js'
-import {
-  type DifferenceKey,
-  formatExactSymptom,
-} from '../../triage/group/identity/difference-key.js'
-import { WriteKind } from '../../triage/group/identity/write-kind.js'
+import { WriteKind } from '../../triage/group/write-kind.js'
+import { hashExactCase } from '../../triage/key/exact.js'
+import { type DifferenceKey, formatExactSymptom } from '../../triage/key/key.js'
 
 interface RecordedFinding {
   readonly finding: FindingSummary
@@ -61,6 +58,7 @@ export interface ObservedDifference {
   readonly writeEffect?: KnownMatch['effect']
   readonly cause?: string
   readonly request?: RequestFailure
+  readonly alike?: KnownMatch['alike']
   readonly hasRightRows?: boolean
   readonly answers: readonly string[]
   readonly profile: string
@@ -98,8 +96,10 @@ export function buildKnownCase(
     shows: found.request.response,
     request: found.request.form,
   }
-  const seen: KnownMatch = ofRequest ??
-    everywhere ?? {
+  const ofTypes = found.alike &&
+    !found.cause && { oracle, kinds: [kind], skeleton: ANY_STATEMENT, shows, edge, format }
+  const seen: KnownMatch = (ofRequest ?? ofTypes) ||
+    everywhere || {
       oracle,
       kinds: [kind],
       skeleton: sighting.skeleton,
@@ -115,6 +115,7 @@ export function buildKnownCase(
   const match: KnownMatch = {
     ...seen,
     ...(found.cause !== undefined && { cause: found.cause }),
+    ...(found.alike && { alike: found.alike }),
     ...(lost && { lost }),
     ...(running && { running }),
     ...(flags.reduced && narrowToCase(seen, found, flags.reduced)),

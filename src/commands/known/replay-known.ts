@@ -6,13 +6,13 @@ import { TargetLost, UsageError } from '../../core/errors.js'
 import { findFirstMismatch, type Trial } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { type BothSides, withBothSides } from '../../runner/lifecycle/both-sides.js'
-import { coversDifference } from '../../triage/excuse/known/covers.js'
 import type { KnownDifferenceHealth } from '../../triage/excuse/known/health.js'
 import type { KnownCase } from '../../triage/excuse/known/known-case.js'
 import { expandSpellings } from '../../triage/excuse/known/known-case.js'
 import { KnownDifferences } from '../../triage/excuse/known/known-differences.js'
 import { explainWhyNotApplicable } from '../../triage/excuse/known/known-events.js'
 import { listCaseDifferences } from '../../triage/group/differences.js'
+import { hasNeeds } from '../../triage/key/needs.js'
 import type { RunOptions } from '../shared/options.js'
 import { findEntryUpdate, writeEntryUpdate } from './update-entry.js'
 
@@ -117,7 +117,7 @@ function classifyTrial(
   // With concurrent clients, the same bug can appear in a different statement on each run.
   const anywhere = entry.case.plan.clients && { skeleton: ANY_STATEMENT, types: undefined }
   const matches = expandSpellings(entry).map(({ known }) => ({ ...known.match, ...anywhere }))
-  if (all.some(({ key }) => matches.some((match) => coversDifference(match, key))))
+  if (all.some(({ key }) => matches.some((match) => hasNeeds(match, key))))
     return { shows: 'differs', detail: `still differs ${on}` }
   const other = all.find((one) => !one.known)?.mismatch ?? findFirstMismatch(trial)?.mismatch
   if (other) {

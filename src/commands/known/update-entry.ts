@@ -8,13 +8,13 @@ import type { Trial } from '../../execute/both-sides/trial.js'
 import { isUnanswered } from '../../execute/both-sides/unanswered.js'
 import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { classifySqlstate } from '../../targets/postgres-protocol/sqlstate.js'
-import { coversDifference } from '../../triage/excuse/known/covers.js'
 import { expandSpellings, type KnownCase } from '../../triage/excuse/known/known-case.js'
 import type { CaseDifference } from '../../triage/group/case-difference.js'
 import { listCaseDifferences } from '../../triage/group/differences.js'
-import { formatExactSymptom } from '../../triage/group/identity/difference-key.js'
-import { collectFindingFacts } from '../../triage/group/identity/finding-facts.js'
-import { listIdStages } from '../../triage/group/identity/fingerprint.js'
+import { collectFindingFacts } from '../../triage/key/finding-facts.js'
+import { listIdStages } from '../../triage/key/id.js'
+import { formatExactSymptom } from '../../triage/key/key.js'
+import { hasNeeds } from '../../triage/key/needs.js'
 
 /** What an entry would say today. Only the server's response to its case shows that. */
 export interface EntryUpdate {
@@ -30,7 +30,7 @@ export function findEntryUpdate(
 ): EntryUpdate | undefined {
   const { all } = listCaseDifferences(trial, profile)
   const covered = all.filter(({ key }) =>
-    expandSpellings(entry).some(({ known }) => coversDifference(known.match, key)),
+    expandSpellings(entry).some(({ known }) => hasNeeds(known.match, key)),
   )
   const [match] =
     covered.length > 0
@@ -70,7 +70,7 @@ function reclassifyError(
   if (!error || classifyDuckDBError(error.message) !== 'other') return undefined
   const bySqlstate = `error ${classifySqlstate(error.sqlstate)}`
   const shows = key.shows.replace(`error ${error.errorClass}`, bySqlstate)
-  return coversDifference(match, { ...key, shows }) ? { ...match, shows: key.shows } : undefined
+  return hasNeeds(match, { ...key, shows }) ? { ...match, shows: key.shows } : undefined
 }
 
 /** An entry for wrong data may have an id that ignores the effect or the form of its write. */

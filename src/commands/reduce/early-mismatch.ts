@@ -3,7 +3,7 @@ import { hasFaultSteps } from '../../core/fault-step.js'
 import { statementAt } from '../../core/plan.js'
 import { findFirstMismatch } from '../../execute/both-sides/trial.js'
 import type { BothSides } from '../../runner/lifecycle/both-sides.js'
-import type { FoundMismatch } from '../../triage/group/identity/signature.js'
+import type { FoundMismatch } from '../../triage/key/culprit.js'
 
 /** Each prefix is this many times longer than the one before, so all of them add a ninth to a whole run. */
 const GROWTH = 10

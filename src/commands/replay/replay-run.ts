@@ -127,6 +127,7 @@ function buildRunSpec(
         subject: specs.subject,
         baseline: specs.baseline,
         timeoutMs: search.timeoutMs,
+        reduceBudgetMs: search.reduceBudgetMs,
         files: cases,
       },
     },

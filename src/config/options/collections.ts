@@ -11,6 +11,7 @@ import {
   OUTPUT,
   OWN_FAULTS,
   QUIET,
+  REDUCE_BUDGET,
   REPORTS,
   TARGETS,
   TIMEOUT,
@@ -151,6 +152,10 @@ export const COLLECTIONS = {
       '--any-types': 'match the same statement with any column types',
       '--applies <conditions>':
         'apply it only under these conditions, such as "profile=duckgres version<0.32 oracle=wire" (default: the current profile)',
+      ...override(REDUCE_BUDGET, {
+        description:
+          'limit the time spent on the server to find out what each finding needs; 0s accepts it as it was recorded',
+      }),
       Files: '',
       ...CASE_NAME,
       ...KNOWN_FOLDER,

@@ -17,6 +17,7 @@ import {
   type Verdict,
   verdictOf,
 } from '../../core/verdict.js'
+import { findFirstMissedWrite } from './controls/missed-write.js'
 import { type NodeStop, ServerWatch } from './controls/server-watch.js'
 import { ignoreLossOrInterrupt } from './cut-short.js'
 import { buildWithheldHistory } from './reference-crash.js'
@@ -55,6 +56,8 @@ async function executeOnCluster(run: WatchedRun, watch: ServerWatch, execute: Ex
   const { observer, timeoutMs, signal, outlastTimeLimit = (work) => work() } = settings
   if (observer)
     watch.onStop = (stop) => observer.ledger.add(buildStopTrial(stop, subject), observer.from)
+  watch.findMissedStep = (stop, suspects) =>
+    ignoreLossOrInterrupt(() => findFirstMissedWrite(stop, suspects, run))
   rejectUnusableCluster(watch, subject)
   const hasFaults = hasFaultSteps(plan) || findFaultClient(plan) !== undefined
   // With one node lost, a fault could take away the majority.
@@ -97,14 +100,15 @@ function rejectUnusableCluster(
   // An entry point may send any session to that node.
   if (!needsAllNodes && facts.topology?.hasEntry) throw new TargetLost(facts.name, message)
   if (!needsAllNodes) return
-  const { sent, suspectSteps = [] } = stop
+  const { sent, missedStep } = stop
+  const suspectSteps = missedStep === undefined ? (stop.suspectSteps ?? []) : [missedStep]
   const named = suspectSteps
     .slice(0, STATEMENTS_NAMED_MAX)
     .map((at) => clipLine(statementAt(sent.plan, at)?.sql ?? '', STATEMENT_LENGTH_MAX))
   const more = suspectSteps.length - named.length
   const lines = [...named, ...(more > 0 ? [`and ${more} more`] : [])]
   throw new UsageError(
-    `nothing was recorded, because ${message}; the writes since the nodes last agreed: ${lines.join('; ')}`,
+    `nothing was recorded, because ${message}; ${missedStep === undefined ? 'the writes since the nodes last agreed' : 'the first write that it lacks'}: ${lines.join('; ')}`,
     'repair the node and fix the bug, or record other workloads; run reports all these statements as a finding',
   )
 }
@@ -114,7 +118,7 @@ export function describeStop(nodes: readonly string[]): string {
 }
 
 export function buildStopTrial(
-  { nodes, home, sent, suspectSteps }: NodeStop,
+  { nodes, home, sent, suspectSteps, missedStep }: NodeStop,
   { facts }: Target,
   isMinimal = false,
 ): Trial {
@@ -124,7 +128,10 @@ export function buildStopTrial(
     mismatch: 'nodes',
     code: 'node-stopped',
     // Only the statements of a minimal case belong in the id.
-    facts: { nodes: [home, ...nodes], ...(!isMinimal && { operations: [], suspectSteps }) },
+    facts: {
+      nodes: [home, ...nodes],
+      ...(!isMinimal && { operations: [], suspectSteps, missedStep }),
+    },
     stepIndex: undefined,
     summary: describeStop(nodes),
     reference: `a later CREATE TABLE and INSERT through ${home} arrive, as earlier writes did`,

@@ -29,7 +29,12 @@ export function selectRelevantSteps(
 ): readonly TypedStep[] {
   const { mismatch, reduced } = finding
   const all = finding.steps.slice(0, (mismatch.stepIndex ?? Infinity) + 1)
-  const { suspectSteps } = mismatch.facts
+  const { suspectSteps, missedStep } = mismatch.facts
+  const missed = all[missedStep ?? -1]
+  if (missed) {
+    const shown = { ...mismatch, stepIndex: missedStep, facts: {} }
+    return selectRelevantSteps({ ...finding, mismatch: shown }, stepsMax)
+  }
   // The later a write, the more likely the node had already stopped.
   if (suspectSteps?.length) return suspectSteps.slice(0, stepsMax).flatMap((at) => all[at] ?? [])
   const culprit = all[mismatch.stepIndex ?? -1]

@@ -18,6 +18,9 @@ export function describeWrongData(finding: TypedFinding): Sentences {
         : "the query for a table's digest returns a wrong result",
     ]
   if (write && step && !write.facts?.isQueryOnly) return describeWrite(finding, write, step)
+  const missed = steps[mismatch.facts.missedStep ?? -1]
+  if (missed)
+    return nameStatement(missed).map((name) => `a node stopped applying writes at ${name}`)
   if (mismatch.code === 'nodes-diverge') return describeNodes(finding)
   return mismatch.code === 'wrong-final-state' ? describeFinalState(finding) : []
 }

@@ -8,11 +8,8 @@ import { type Trial, tryPlan } from '../../execute/both-sides/trial.js'
 import { describeOutcomeOf } from '../../execute/both-sides/trial-outcome.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { isUnanswered } from '../../execute/both-sides/unanswered.js'
-import {
-  type FoundMismatch,
-  findReproducedMismatch,
-  type MismatchSignature,
-} from '../group/identity/signature.js'
+import type { FoundMismatch } from '../key/culprit.js'
+import { findReproducedMismatch, type MismatchSignature } from '../reduce/signature.js'
 import { findFailedControl } from './control.js'
 import { rerun, type Tally, tally } from './reruns.js'
 

@@ -6,12 +6,13 @@ import type { Profile } from '../../core/profile.js'
 import type { Verdict } from '../../core/verdict.js'
 import { type Mismatch, mismatchesIn, type Oracle, verdictOf } from '../../core/verdict.js'
 import type { CaseDifference } from '../group/case-difference.js'
+import { printKey } from '../key/exact.js'
 import {
   buildBaseSymptomKey,
   buildDifferenceKey,
   type DifferenceKey,
   isReportingDifference,
-} from '../group/identity/difference-key.js'
+} from '../key/key.js'
 
 export type MismatchPredicate = (
   mismatch: Mismatch,
@@ -68,8 +69,8 @@ export function ignoreDifferences(
       isReportingDifference(other.key) || other.mismatch.stepIndex === sought.mismatch.stepIndex
     return isAnywhere && symptom !== buildBaseSymptomKey(sought.key)
       ? symptom === buildBaseSymptomKey(key)
-      : JSON.stringify({ ...other.key, suspects: undefined }) ===
-          JSON.stringify({ ...key, suspects: undefined })
+      : printKey({ ...other.key, suspects: undefined }) ===
+          printKey({ ...key, suspects: undefined })
   }
   // Ignoring a difference that looks like the sought one would hide both.
   const own = others.filter(

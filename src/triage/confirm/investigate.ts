@@ -19,16 +19,13 @@ import {
 } from '../excuse/reference-stability.js'
 import { attributeBlame } from '../explain/blame/attribute.js'
 import { buildFinding } from '../group/finding.js'
-import {
-  buildMismatchSignature,
-  type FoundMismatch,
-  type MismatchSignature,
-} from '../group/identity/signature.js'
 import { buildObserved } from '../group/unreduced.js'
+import type { FoundMismatch } from '../key/culprit.js'
 import { buildOracleQueryFilter, embedOracleQuery } from '../reduce/embed-oracle-query.js'
 import { type ReplacedHistory, replaceHistory } from '../reduce/history/replace-history.js'
 import { tryTemplates } from '../reduce/repro-templates.js'
 import { reduceAndConfirmCase } from '../reduce/shrink.js'
+import { buildMismatchSignature, type MismatchSignature } from '../reduce/signature.js'
 import { truncateAtMismatch } from '../reduce/up-to-mismatch.js'
 import { FindingBudget, RESERVES, spendBudget } from './budget.js'
 import {

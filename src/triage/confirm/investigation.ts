@@ -5,10 +5,10 @@ import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settin
 import type { Grammar } from '../../sql/peg/grammar.js'
 import type { CaseDifference } from '../group/case-difference.js'
 import type { Finding } from '../group/finding.js'
-import type { MismatchSignature } from '../group/identity/signature.js'
 import type { CandidateCounts, MismatchTrial } from '../reduce/candidates.js'
 import type { Reduction } from '../reduce/plans/reduce.js'
 import type { ReduceOptions } from '../reduce/plans/search.js'
+import type { MismatchSignature } from '../reduce/signature.js'
 import type { FindingBudget } from './budget.js'
 import type { ReproductionCounts } from './confirm.js'
 

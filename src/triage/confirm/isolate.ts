@@ -9,9 +9,9 @@ import type { KnownDifferences } from '../excuse/known/known-differences.js'
 import type { CaseDifference } from '../group/case-difference.js'
 import { focusOnPart } from '../group/data-parts.js'
 import { listCaseDifferences } from '../group/differences.js'
-import type { DifferenceKey } from '../group/identity/difference-key.js'
-import type { FoundMismatch } from '../group/identity/signature.js'
 import type { WaitingDifference } from '../group/queue.js'
+import type { FoundMismatch } from '../key/culprit.js'
+import { getRerunNeeds, hasNeeds } from '../key/needs.js'
 import { spendBudget } from './budget.js'
 import { ignoreDifferences } from './focus-oracle.js'
 import type { Investigation } from './investigation.js'
@@ -46,6 +46,8 @@ export async function isolateDifference(
   }
   const { plan } = trial.evidence
   const { oracles } = context.investigation
+  const needs = getRerunNeeds(difference.key, difference.mismatch.stepIndex !== undefined)
+  const { edge, limit, types } = difference.key
   const before = others.slice(0, others.indexOf(difference))
   for (const gone of [
     listStepsUnneededByQuery(difference, trial),
@@ -59,7 +61,9 @@ export async function isolateDifference(
     )
     if (!shorter) break
     const { all } = listCaseDifferences(shorter, context.sides.profile, context.known)
-    const same = all.find((one) => !one.known && isSame(one, difference))
+    const same = all.find(
+      (one) => !one.known && hasNeeds({ ...needs, edge, limit, types }, one.key),
+    )
     if (same) return focusOnDifference(all.slice(0, all.indexOf(same)), same, shorter, context)
   }
   return focusOnDifference(before, difference, trial, context)
@@ -78,16 +82,6 @@ function listStepsUnneededByQuery(
   const gone = new Set(sql && isRead(sql) && !plan.clients ? all.keys() : [])
   if (same && oracle.judgesSubjectAlone) gone.delete(all.findIndex((one) => one?.same === same))
   return gone
-}
-
-function isSame(one: CaseDifference, other: CaseDifference): boolean {
-  // The skeleton of an end-state key covers every statement, including the removed ones, so ignore it.
-  const partsOf = ({ mismatch, key, data }: CaseDifference): DifferenceKey => ({
-    ...key,
-    suspects: data?.object,
-    ...(mismatch.stepIndex === undefined && { skeleton: '' }),
-  })
-  return JSON.stringify(partsOf(one)) === JSON.stringify(partsOf(other))
 }
 
 function focusOnDifference(

@@ -22,8 +22,8 @@ import type { KnownDifferences } from '../excuse/known/known-differences.js'
 import type { CaseDifference } from '../group/case-difference.js'
 import { hasReconnected, listCaseDifferences } from '../group/differences.js'
 import type { Observation } from '../group/finding.js'
-import { getCulpritSql } from '../group/identity/signature.js'
 import type { WaitingDifference } from '../group/queue.js'
+import { getCulpritSql } from '../key/culprit.js'
 import { type CaseLoss, InFlight } from './in-flight.js'
 import {
   appendToPreviousPlan,

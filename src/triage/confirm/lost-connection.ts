@@ -18,7 +18,7 @@ import type { EventBody } from '../../report/events.js'
 import { parseOwnName } from '../../targets/own-names.js'
 import { buildFinding, type Observation } from '../group/finding.js'
 import { buildFindingEvents } from '../group/finding-events.js'
-import { type FoundMismatch, getCulpritSql } from '../group/identity/signature.js'
+import { type FoundMismatch, getCulpritSql } from '../key/culprit.js'
 
 export function getLostSql({ plan, records }: LostConnection): string {
   return getCulpritSql(records.at(-1) ?? {}, plan)

@@ -17,7 +17,7 @@ import { buildStopTrial } from '../../execute/both-sides/stopped-nodes.js'
 import { findFirstMismatch } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { buildFinding, type Finding } from '../group/finding.js'
-import type { FoundMismatch } from '../group/identity/signature.js'
+import type { FoundMismatch } from '../key/culprit.js'
 import { reduceCase } from '../reduce/plans/reduce.js'
 import type { Investigation } from './investigation.js'
 import { appendWrite } from './only-lag.js'
@@ -49,8 +49,8 @@ export async function investigateStop(
     const { sent, reduction } = investigation.skipsReduction
       ? { sent: whole, reduction: undefined }
       : await narrowDown(whole, experiment, investigation)
-    const suspectSteps = reduction ? undefined : stop.suspectSteps
-    const trial = buildStopTrial({ ...stop, sent, suspectSteps }, subject, reduction?.minimal)
+    const places = reduction && { suspectSteps: undefined, missedStep: undefined }
+    const trial = buildStopTrial({ ...stop, sent, ...places }, subject, reduction?.minimal)
     const shown = { ...found, ...findFirstMismatch(trial), trial }
     const runs = { seen: 1, of: 1, instead: [] }
     return {

@@ -5,11 +5,8 @@ import type { Oracle } from '../../core/verdict.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
 import { tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
-import {
-  buildMismatchSignature,
-  type FoundMismatch,
-  findReproducedMismatch,
-} from '../group/identity/signature.js'
+import type { FoundMismatch } from '../key/culprit.js'
+import { buildMismatchSignature, findReproducedMismatch } from '../reduce/signature.js'
 import type { Investigation } from './investigation.js'
 
 /**

@@ -12,11 +12,8 @@ import { rerun } from '../confirm/reruns.js'
 import type { AttributionRun } from '../explain/blame/votes.js'
 import { listCaseDifferences } from '../group/differences.js'
 import type { Finding } from '../group/finding.js'
-import {
-  buildMismatchSignature,
-  type FoundMismatch,
-  findReproducedMismatch,
-} from '../group/identity/signature.js'
+import type { FoundMismatch } from '../key/culprit.js'
+import { buildMismatchSignature, findReproducedMismatch } from '../reduce/signature.js'
 
 type Says = AttributionRun['says']
 

@@ -9,7 +9,8 @@ import {
   type TriageTask,
 } from '../explain/explanation.js'
 import { listCaseDifferences } from '../group/differences.js'
-import { buildLiteralsPlan, buildSymptomSignature } from '../reduce/repro-templates.js'
+import { getStandInNeeds, hasNeeds } from '../key/needs.js'
+import { buildLiteralsPlan } from '../reduce/repro-templates.js'
 import { truncateAtMismatch } from '../reduce/up-to-mismatch.js'
 import type { KnownCase } from './known/known-case.js'
 
@@ -57,9 +58,9 @@ async function findKnownLiteral(task: TriageTask): Promise<KnownCase | undefined
   const literals = buildLiteralsPlan(found, sides.profile)
   if (literals.steps.length === 0) return undefined
   const trial = await runPlan(task, literals)
-  const wanted = buildSymptomSignature(found, sides.profile)
-  const same = listCaseDifferences(trial, sides.profile, known).all.find(
-    (one) => buildSymptomSignature({ ...one, trial }, sides.profile) === wanted,
+  const needs = getStandInNeeds(task.waiting.difference.key)
+  const same = listCaseDifferences(trial, sides.profile, known).all.find(({ key }) =>
+    hasNeeds(needs, key),
   )
   if (same?.known) known.learn(task.waiting.difference.key, same.known)
   return same?.known

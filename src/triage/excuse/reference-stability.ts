@@ -14,7 +14,7 @@ import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settin
 import { isAbsent } from '../../targets/absent.js'
 import type { ReferenceVariant } from '../confirm/investigation.js'
 import { findErrorFromOtherClient } from '../explain/blame/diagnosis.js'
-import type { FoundMismatch } from '../group/identity/signature.js'
+import type { FoundMismatch } from '../key/culprit.js'
 import { excuseVanished } from './excuses.js'
 import { listUpsertOrders } from './upsert-orders.js'
 

@@ -17,10 +17,10 @@ import { investigateMismatch } from '../confirm/investigate.js'
 import type { FindingsOptions, FindingsRecord } from '../findings-options.js'
 import { listCaseDifferences } from '../group/differences.js'
 import type { Finding } from '../group/finding.js'
-import { buildMessageTemplate } from '../group/identity/message-template.js'
-import { getCulpritSql } from '../group/identity/signature.js'
 import type { WaitingDifference } from '../group/queue.js'
 import { buildUnreduced } from '../group/unreduced.js'
+import { getCulpritSql } from '../key/culprit.js'
+import { buildMessageTemplate } from '../key/message-template.js'
 import type { VariantBug } from './variant-bugs.js'
 
 /** Lists the reference's own bugs in a trial, each as a trial with the reference as its subject. */

@@ -2,7 +2,7 @@ import { LOCATION } from '../../core/mismatch-location.js'
 import type { KnownCase } from '../excuse/known/known-case.js'
 import { reportStrayData } from '../excuse/stray-data.js'
 import type { Finding } from '../group/finding.js'
-import { WriteKind } from '../group/identity/write-kind.js'
+import { WriteKind } from '../group/write-kind.js'
 import {
   type Explanation,
   retryUntilReachable,

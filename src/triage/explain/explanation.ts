@@ -8,9 +8,9 @@ import type { KnownCase } from '../excuse/known/known-case.js'
 import type { KnownDifferences } from '../excuse/known/known-differences.js'
 import type { CaseDifference } from '../group/case-difference.js'
 import { buildFindingDifferenceKey, type Finding } from '../group/finding.js'
-import type { FoundMismatch } from '../group/identity/signature.js'
 import type { WaitingDifference } from '../group/queue.js'
 import type { ReportedWrite } from '../group/repeats.js'
+import type { FoundMismatch } from '../key/culprit.js'
 import type { StaleResultBug } from './stale-answers.js'
 
 /**

@@ -63,7 +63,7 @@ const wrongCheckQuery: Explanation = {
 const neededVariations: Explanation = {
   refine(finding, { waiting: { difference, original }, found, context: { sides }, investigation }) {
     // The statement that stands for a request has no variations. The case that first failed has them.
-    const first = difference.isAboutRequest && original
+    const first = difference.request && original
     const varied = first ? { ...first, trial: { evidence: first.evidence, verdicts: [] } } : found
     return attachVariations(finding, { found: varied, sides, investigation })
   },

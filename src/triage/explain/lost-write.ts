@@ -9,7 +9,7 @@ import type { Evidence } from '../../core/history.js'
 import { ALL_VOLATILE, type Replica } from '../../core/replicas.js'
 import { parseKey, ROWS_KEY, type TableRows } from '../../core/state.js'
 import { tryPlan } from '../../execute/both-sides/trial.js'
-import type { WriteKind } from '../group/identity/write-kind.js'
+import type { WriteKind } from '../group/write-kind.js'
 import { markVarying, type Search, takeCommittedPrefix } from './wrong-write.js'
 
 /** A table that a write left wrong, without its varying columns. */

@@ -18,7 +18,7 @@ import { listMarks, type Variation } from '../../generate/variations/variation.j
 import { FindingBudget, spendBudget } from '../confirm/budget.js'
 import type { Investigation } from '../confirm/investigation.js'
 import type { Finding } from '../group/finding.js'
-import type { FoundMismatch } from '../group/identity/signature.js'
+import type { FoundMismatch } from '../key/culprit.js'
 import { normalizePlan } from '../reduce/plans/tidy.js'
 
 /** The experiments get this share of the reduction's time, even if that has used all of its own. */

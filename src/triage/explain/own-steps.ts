@@ -7,8 +7,8 @@ import { tryPlan } from '../../execute/both-sides/trial.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { type CaseDifference, findOwner } from '../group/case-difference.js'
 import { listCaseDifferences } from '../group/differences.js'
-import { buildBaseSymptomKey } from '../group/identity/difference-key.js'
 import type { WaitingDifference } from '../group/queue.js'
+import { getRerunNeeds, hasNeeds } from '../key/needs.js'
 import { generateDependencySlices } from '../reduce/plans/slice.js'
 import { generateStateSlices } from '../reduce/plans/state-slice.js'
 import { keepOwnSteps } from '../reduce/plans/steps.js'
@@ -43,29 +43,16 @@ async function reproduceAlone({
   const { plan } = trial.evidence
   // Confirmation must know what the other oracles find, so that it can ignore that.
   const judges = comparesServers(difference.oracle, trial.evidence) ? [difference.oracle] : oracles
+  const needs = getRerunNeeds(difference.key, difference.mismatch.stepIndex !== undefined)
   for (const steps of listGuesses(difference)) {
     const smaller = normalizePlan({ ...plan, steps })
     if (!smaller || (steps.length === plan.steps.length && !difference.data?.owner)) continue
     const rerun = await tryPlan(smaller, sides, judges, settings)
     const { all } = listCaseDifferences(rerun, sides.profile, known)
-    const same = all.find((one) => isSameAlone(one, difference))
+    const same = all.find(({ key }) => hasNeeds(needs, key))
     if (same) return { trial: rerun, difference: same, others: all }
   }
   return undefined
-}
-
-function isSameAlone(one: CaseDifference, sought: CaseDifference): boolean {
-  if (one.oracle.name !== sought.oracle.name) return false
-  if (sought.mismatch.stepIndex === undefined)
-    return (
-      one.data?.object === sought.data?.object &&
-      one.data?.owner?.number === sought.data?.owner?.number &&
-      one.key.effect === sought.key.effect
-    )
-  return (
-    one.key.skeleton === sought.key.skeleton &&
-    buildBaseSymptomKey(one.key) === buildBaseSymptomKey(sought.key)
-  )
 }
 
 /** Smallest first, without repeats. */

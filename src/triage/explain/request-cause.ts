@@ -2,8 +2,8 @@ import { readDelivery } from '../../cases/wire-form.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { type Statement, statement } from '../../core/statement.js'
 import { listCaseDifferences } from '../group/differences.js'
-import { isShape, listSimplerForms, type Shape } from '../group/identity/request-failure.js'
 import type { WaitingDifference } from '../group/queue.js'
+import { isShape, listSimplerForms, type Shape } from '../key/request.js'
 import {
   type Explanation,
   findKnownForFinding,
@@ -23,6 +23,11 @@ const EXAMPLES: Readonly<Record<Shape | 'none', readonly (readonly Statement[])[
     { type: 'DATE', text: '2000-01-01' },
   ].map((value) => [statement('SELECT $1', { params: [value] })]),
   batch: [[statement('SELECT 1; SELECT 2')], [statement('SELECT 1; CREATE TABLE t (i INTEGER)')]],
+  'later-write': [
+    'SELECT 1; INSERT INTO t VALUES (1)',
+    'INSERT INTO t VALUES (1); UPDATE t SET i = 2',
+    'DELETE FROM t; DROP TABLE t',
+  ].map((sql) => [statement('CREATE TABLE t (i INTEGER)'), statement(sql)]),
   RETURNING: ['INSERT INTO t VALUES (1)', 'UPDATE t SET i = 1', 'DELETE FROM t'].map((sql) => [
     statement('CREATE TABLE t (i INTEGER)'),
     statement(`${sql} RETURNING i`),
@@ -34,9 +39,9 @@ export const requestCause: Explanation = {
   async explain(task) {
     const { waiting, context, investigation } = task
     const { key, leavesWrongRows } = waiting.difference
-    const { request } = key
-    if (!request || leavesWrongRows || investigation.reduceBudgetMs === 0) return undefined
-    const found = await searchCause(task, (limited) => findNeededForm(limited, request.form))
+    const form = key.request?.form ?? 'simple'
+    if (form === 'simple' || leavesWrongRows || investigation.reduceBudgetMs === 0) return undefined
+    const found = await searchCause(task, (limited) => findNeededForm(limited, form))
     if (!found) return undefined
     // A known difference for one statement matches the reduction of that statement.
     const own = context.known.mayBecomeKnown(key) && (await retryUntilReachable(task, task.reduce))
@@ -48,7 +53,7 @@ export const requestCause: Explanation = {
     return { cause }
   },
   refine: async (finding, { waiting: { difference } }) =>
-    difference.isAboutRequest ? { ...finding, request: difference.key.request } : finding,
+    difference.request ? { ...finding, request: difference.request } : finding,
 }
 
 async function findNeededForm(
@@ -109,10 +114,12 @@ async function tryForm(
   const { all } = listCaseDifferences(trial, task.context.sides.profile)
   const { kind, lost, request } = difference.key
   const same = all.find(
-    ({ key }) =>
+    ({ key, leavesWrongRows }) =>
       key.kind === kind &&
       key.lost === lost &&
+      !leavesWrongRows &&
       (form === 'simple' || key.request?.response === request?.response),
   )
-  return same && { difference: { ...same, isAboutRequest: true }, others: all, trial, from }
+  const needed = request && { form, response: request.response }
+  return same && { difference: { ...same, request: needed }, others: all, trial, from }
 }

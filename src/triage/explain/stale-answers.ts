@@ -13,7 +13,7 @@ import type { TriageContext } from '../confirm/isolate.js'
 import type { CaseDifference } from '../group/case-difference.js'
 import { listCaseDifferences } from '../group/differences.js'
 import type { Finding } from '../group/finding.js'
-import { hashFindingId } from '../group/identity/fingerprint.js'
+import { hashFindingId } from '../key/id.js'
 import type { Blame } from './blame/votes.js'
 import { dependsOnStoredData, mayFollowWrite } from './symptoms.js'
 

@@ -5,7 +5,7 @@ import type { Symptom } from '../../core/symptom.js'
 import { SYMPTOMS } from '../../core/symptom-text.js'
 import { OUTAGE_ORACLE } from '../../core/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import type { DifferenceKey } from '../group/identity/difference-key.js'
+import type { DifferenceKey } from '../key/key.js'
 
 /** Whether the mismatch is an error that depends on stored rows or definitions. */
 export function dependsOnStoredData({ kind, symptom }: DifferenceKey): boolean {

@@ -29,7 +29,7 @@ import { readTarget } from '../../sql/statement-target.js'
 import { spendBudget } from '../confirm/budget.js'
 import type { Investigation } from '../confirm/investigation.js'
 import type { Finding, WrongRows } from '../group/finding.js'
-import { listInputs, WriteKind } from '../group/identity/write-kind.js'
+import { listInputs, WriteKind } from '../group/write-kind.js'
 import type { MismatchTrial } from '../reduce/candidates.js'
 
 export interface Search {

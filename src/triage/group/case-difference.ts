@@ -2,12 +2,13 @@ import { findMismatchOwners, ownsAnyRow } from '../../compare/combination-owners
 import type { WrongData } from '../../compare/wrong-data.js'
 import type { CombinationLabel } from '../../core/combination.js'
 import type { Evidence } from '../../core/history.js'
+import type { RequestFailure } from '../../core/known.js'
 import { LOCATION } from '../../core/mismatch-location.js'
 import { statementAt } from '../../core/plan.js'
 import type { Mismatch, Oracle } from '../../core/verdict.js'
 import { isRead, statementKind } from '../../sql/statement-kind.js'
 import type { KnownCase } from '../excuse/known/known-case.js'
-import type { DifferenceKey } from './identity/difference-key.js'
+import type { DifferenceKey } from '../key/key.js'
 
 /** A single mismatch of a trial, with the results that show it. */
 export interface CaseDifference {
@@ -24,8 +25,8 @@ export interface CaseDifference {
   readonly regressionGroup?: string
   /** The regression is a recorded check that no longer executes. No oracle reports it, so it cannot be reduced. */
   readonly isMissingCheck?: boolean
-  /** An experiment has shown that any statement fails like this in the form of `key.request`. */
-  readonly isAboutRequest?: true
+  /** An experiment has shown that any statement fails like this in this form of request. */
+  readonly request?: RequestFailure
   /** For a read in a smoke check, the kind of write that it verifies. It repeats only reads after the same kind. */
   readonly verifiedWrite?: string
   /** The statement has a wrong response, and the final state shows that it also left wrong rows. */

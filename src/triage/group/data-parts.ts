@@ -9,9 +9,9 @@ import type { Oracle } from '../../core/verdict.js'
 import { isRead, listStatementKinds } from '../../sql/statement-kind.js'
 import type { KnownDifferences } from '../excuse/known/known-differences.js'
 import { mayFollowWrite } from '../explain/symptoms.js'
+import { collectCaseFeatures, listNonTypeFeatures } from '../key/case-features.js'
+import { buildDifferencePattern, toSymptom } from '../key/symptom.js'
 import type { CaseDifference } from './case-difference.js'
-import { collectCaseFeatures, listNonTypeFeatures } from './identity/case-features.js'
-import { buildDifferencePattern, toSymptom } from './identity/difference-pattern.js'
 
 /** Replaces the mismatches of a final state by their parts, each of which may show another bug. */
 export function splitFinalStates(
@@ -49,6 +49,7 @@ export function splitFinalStates(
         shows: pattern.how,
         effect: data.mismatch.facts?.effect,
         suspects: describeSuspects(data, whole),
+        part: JSON.stringify([data.object, data.owner?.number]),
       }
       if (parts.length === 1)
         return { ...whole, key: own, data, part, known: whole.known ?? known.find(own) }

@@ -11,6 +11,9 @@ import { comparesServers, type Mismatch, mismatchesIn, STATE_ORACLE } from '../.
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { isConclusiveWithoutRerun } from '../../execute/both-sides/unanswered.js'
 import { KnownDifferences } from '../excuse/known/known-differences.js'
+import { computeResultsId } from '../key/exact.js'
+import { generalizeSymptom } from '../key/general-symptoms.js'
+import { buildBaseSymptomKey, buildDifferenceKey, isReportingDifference } from '../key/key.js'
 import type { CaseDifference } from './case-difference.js'
 import {
   dropEffectsOfEmptiedNode,
@@ -19,13 +22,6 @@ import {
   splitFinalStates,
 } from './data-parts.js'
 import { dropLaterReads } from './diverged-tables.js'
-import { computeResultsId } from './identity/answers-id.js'
-import {
-  buildBaseSymptomKey,
-  buildDifferenceKey,
-  isReportingDifference,
-} from './identity/difference-key.js'
-import { generalizeSymptom } from './identity/general-symptoms.js'
 
 /** The independent differences of a trial. */
 export interface CaseDifferences {

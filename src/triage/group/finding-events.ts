@@ -3,13 +3,14 @@ import { exportTest } from '../../cases/export/test.js'
 import { unlabelCombinations } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { dropMarks } from '../../generate/variations/remove.js'
+import { findingClosed } from '../../report/event-schemas/findings.js'
 import type { EventBody } from '../../report/events.js'
 import type { Occurrence } from '../../report/findings.js'
 import { isAbsent } from '../../targets/absent.js'
 import { collectReferenceResults } from '../explain/reference-answers.js'
 import { describeStepsForReport } from '../explain/steps-shown.js'
+import { buildDifferenceKey } from '../key/key.js'
 import type { Finding } from './finding.js'
-import { buildDifferenceKey } from './identity/difference-key.js'
 
 const MATTERED_MAX = 40
 
@@ -17,7 +18,7 @@ const MATTERED_MAX = 40
 export interface FindingOccurrence extends Occurrence {
   /** Without the types, the event lacks the data by which the finding could be accepted as a known difference. */
   readonly types?: Profile['types']
-  /** The id of the results that showed the finding (see identity/answers-id.ts). */
+  /** The id of the results that showed the finding (see key/exact.ts). */
   readonly answers?: string
   readonly combinations?: readonly string[]
   /** See `DifferenceKey.running`. The finding itself has only an excerpt of the clients' requests. */
@@ -113,18 +114,7 @@ function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
 function buildMatchKeyFields({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
   const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: readAs })
-  const {
-    oracle: _,
-    kind,
-    missing,
-    operations,
-    suspects,
-    programs,
-    writes,
-    request,
-    ...fields
-  } = sighting
-  return fields
+  return findingClosed.shape.sighting.unwrap().parse(sighting)
 }
 
 /**

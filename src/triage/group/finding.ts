@@ -8,12 +8,12 @@ import type { Trial } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { type ReproductionCounts, repeatFor } from '../confirm/confirm.js'
 import type { Attribution } from '../explain/blame/votes.js'
+import type { FoundMismatch } from '../key/culprit.js'
+import { collectFindingFacts } from '../key/finding-facts.js'
+import { formatSignatureLines, listIdStages } from '../key/id.js'
+import { buildDifferenceKey, type DifferenceKey } from '../key/key.js'
 import type { CandidateCounts } from '../reduce/candidates.js'
 import type { Reduction } from '../reduce/plans/reduce.js'
-import { buildDifferenceKey, type DifferenceKey } from './identity/difference-key.js'
-import { collectFindingFacts } from './identity/finding-facts.js'
-import { formatSignatureLines, listIdStages } from './identity/fingerprint.js'
-import type { FoundMismatch } from './identity/signature.js'
 
 /** Says why a case could not be rerun. It still counts as a finding. */
 export interface Observation {

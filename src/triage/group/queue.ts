@@ -3,11 +3,12 @@ import { FIRST_DEFERRABLE_RANK, severityRank, severityRankForOracle } from '../.
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { getDisplayGroup, getLastWordsGroup } from '../../report/display-group.js'
 import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
+import type { KnownDifferences } from '../excuse/known/known-differences.js'
+import { getCulpritSql } from '../key/culprit.js'
+import { isSystematicMismatch } from '../key/key.js'
 import { type CaseDifference, findOwner } from './case-difference.js'
-import { isSystematicMismatch } from './identity/difference-key.js'
-import { getCulpritSql } from './identity/signature.js'
-import { listWriteNames } from './identity/write-kind.js'
 import { buildMismatchFingerprint } from './repeats.js'
+import { listWriteNames } from './write-kind.js'
 
 /** A mismatch that waits for triage. */
 export interface WaitingDifference {
@@ -32,6 +33,24 @@ export class Queue {
   private readonly waiting = new Map<string, WaitingDifference>()
   /** How many times each display group has been dequeued. */
   private readonly taken = new Map<string, number>()
+
+  private readonly resembling = new WeakMap<CaseDifference, boolean>()
+
+  constructor(private readonly known?: KnownDifferences) {}
+
+  /** Whether a known difference probably covers a mismatch. Only triage can show that it does. */
+  resemblesKnown({ difference }: WaitingDifference): boolean {
+    const { known } = this
+    if (!known || known.isEmpty || difference.regressionGroup) return false
+    return this.resembling.getOrInsertComputed(difference, () => {
+      const { plan } = difference.evidence
+      const owner = findOwner(difference)
+      return known.resembles(difference.key, {
+        ...plan,
+        steps: owner ? listOwnSteps(plan, owner) : [],
+      })
+    })
+  }
 
   /** In triage order: the most severe first, then the smallest. */
   get all(): readonly WaitingDifference[] {
@@ -105,9 +124,10 @@ export class Queue {
     return like
   }
 
-  /** Every group gets its turn before any gets another, because the summary prints one example of each. */
+  /** Every group gets its turn before any gets another, because the summary prints one example of each. What is probably known waits a round. */
   private rank(one: WaitingDifference): number {
-    return rankDifferenceSeverity(one) + ROUND_RANK * (this.taken.get(getWaitingGroup(one)) ?? 0)
+    const round = (this.taken.get(getWaitingGroup(one)) ?? 0) + Number(this.resemblesKnown(one))
+    return rankDifferenceSeverity(one) + ROUND_RANK * round
   }
 }
 
@@ -155,6 +175,8 @@ export function isMinorConcurrent({
 function rankDifferenceSeverity({
   difference: { key, evidence, mismatch, leavesWrongRows },
 }: WaitingDifference): number {
+  // The other mismatches of a node that has stopped cannot be confirmed.
+  if (mismatch.code === 'node-stopped') return -1
   if (leavesWrongRows) return severityRank('state')
   // Diverging nodes explain much of what else goes wrong, and a sequential case can be reduced.
   if (key.kind === 'nodes' && !evidence.concurrent)

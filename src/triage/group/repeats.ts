@@ -2,29 +2,15 @@ import { parseCase } from '../../cases/case-file.js'
 import type { RequestFailure } from '../../core/known.js'
 import type { DataEffect } from '../../core/mismatch-code.js'
 import { listOwnSteps, type Plan } from '../../core/plan.js'
-import { FAULTS } from '../../core/symptom.js'
 import type { MismatchKind } from '../../core/verdict.js'
 import { hashMismatch } from '../../execute/both-sides/recurrence.js'
 import type { RunEvent } from '../../report/events.js'
 import { describeExternalBlame } from '../../report/findings.js'
+import { collectCaseFeatures, listDistinctiveFeatures } from '../key/case-features.js'
+import { buildSymptomKey, type DifferenceKey, isSystematicMismatch } from '../key/key.js'
+import { hasNeeds, type Needs } from '../key/needs.js'
 import type { CaseDifference } from './case-difference.js'
-import { collectCaseFeatures, listDistinctiveFeatures } from './identity/case-features.js'
-import {
-  buildBaseSymptomKey,
-  type DifferenceKey,
-  isSystematicMismatch,
-} from './identity/difference-key.js'
-import { hasRequestFailure } from './identity/request-failure.js'
-import { moveToBlamedStep } from './identity/signature.js'
-import { listWriteNames, WriteKind } from './identity/write-kind.js'
-
-/** Identifies how two results differ, whatever the statement. Unexpected errors also differ by their message. */
-export function buildSymptomKey(key: DifferenceKey): string {
-  const message = key.kind === 'outcome' && !isSystematicMismatch(key) ? key.change : undefined
-  // Other values of `fault` are shapes of the wrong text, which vary with the value.
-  const fault = Object.values(FAULTS).find((one) => one === key.fault)
-  return JSON.stringify([buildBaseSymptomKey(key), key.limit, message, fault])
-}
+import { listWriteNames, WriteKind } from './write-kind.js'
 
 /** The fingerprint of an unreduced mismatch: its symptom, and the statement's skeleton if the symptom depends on the statement. */
 export function buildMismatchFingerprint({
@@ -57,11 +43,6 @@ function buildReadFingerprint(difference: CaseDifference): string {
   return buildMismatchFingerprint({ ...difference, key })
 }
 
-/** Whether a mismatch came after all the operations that a finding with the same symptom needs. */
-function hasOperationsOf(key: DifferenceKey, finding: DifferenceKey): boolean {
-  return finding.operations?.every((operation) => key.operations?.includes(operation)) ?? true
-}
-
 interface ReducedFinding {
   readonly id: string
   readonly key: DifferenceKey
@@ -82,11 +63,8 @@ export interface ReportedWrite {
 /** Recognizes further occurrences of a finding, so that triage does not reduce the same mismatch again. */
 export class Repeats {
   private readonly byKey = new Map<string, string>()
-  /** The findings that were reduced to a single statement, by symptom. */
-  private readonly bySymptom = new Map<string, (ReducedFinding & { needs: readonly string[] })[]>()
-  /** The findings whose oracle lists operations. Their symptom alone does not identify them. */
-  private readonly withOperations: ReducedFinding[] = []
-  private readonly ofRequests: ReducedFinding[] = []
+  /** The findings that stand for every mismatch with their needs. */
+  private readonly causes: { readonly id: string; readonly needs: Needs }[] = []
   readonly writes: ReportedWrite[] = []
   /** The fingerprints of reads of wrong data, without what may have written it. */
   private readonly reads = new Set<string>()
@@ -161,17 +139,18 @@ export class Repeats {
     this.byKey.set(buildSymptomKey(key), id)
   }
 
-  addReduced(member: ReducedFinding): void {
-    const { key, plan, isMinimal, elsewhere } = member
-    if (key.operations) this.withOperations.push(member)
-    if (member.request) this.ofRequests.push(member)
+  addReduced({ id, key, plan, isMinimal, elsewhere, request }: ReducedFinding): void {
+    const { operations, edge, lost } = key
+    const fullSymptom = buildSymptomKey(key)
+    const add = (needs: Needs) => this.causes.push({ id, needs })
+    if (operations) add({ fullSymptom, operations })
+    if (request) {
+      const notLost = lost === 'server' ? 'connection' : 'server'
+      add({ request: request.form, shows: request.response, notLost })
+    }
     // A finding that does not fail the run must not excuse other statements.
-    if (!isMinimal || plan.steps.length > 1 || elsewhere !== undefined) return
-    const others = this.bySymptom.get(buildSymptomKey(key)) ?? []
-    this.bySymptom.set(buildSymptomKey(key), [
-      ...others,
-      { ...member, needs: listNeededFeatures(plan) },
-    ])
+    if (isMinimal && plan.steps.length <= 1 && elsewhere === undefined)
+      add({ fullSymptom, edge, features: listNeededFeatures(plan) })
   }
 
   /** Adds the findings that an earlier process of the run reproduced. */
@@ -207,23 +186,11 @@ export class Repeats {
       return this.byKey.get(buildMismatchFingerprint(difference)) ?? this.findByOwner(difference)
     // A finding with the same response and right rows must not hide a lost write.
     if (difference.leavesWrongRows) return this.byKey.get(buildMismatchFingerprint(difference))
-    const same =
-      this.ofRequests.findLast(
-        (one) =>
-          one.request && one.key.lost === key.lost && hasRequestFailure(key.request, one.request),
-      )?.id ??
+    return (
       this.byKey.get(buildMismatchFingerprint(difference)) ??
       this.byKey.get(buildSymptomKey(key)) ??
-      this.withOperations.find(
-        (one) => buildSymptomKey(one.key) === buildSymptomKey(key) && hasOperationsOf(key, one.key),
-      )?.id
-    const candidates = this.bySymptom.get(buildSymptomKey(key))
-    if (same !== undefined || !candidates) return same
-    const features = readStatementFeatures(difference)
-    return candidates.find(
-      ({ needs, key: { edge = key.edge } }) =>
-        edge === key.edge && needs.every((feature) => features.has(feature)),
-    )?.id
+      this.causes.find(({ needs }) => hasNeeds(needs, key))?.id
+    )
   }
 }
 
@@ -236,17 +203,4 @@ function listNeededFeatures(plan: Plan): readonly string[] {
   const all = collectCaseFeatures(plan)
   const distinctive = listDistinctiveFeatures(all)
   return distinctive.length > 0 ? distinctive : [...all]
-}
-
-const statementFeatures = new WeakMap<CaseDifference, ReadonlySet<string>>()
-
-function readStatementFeatures(difference: CaseDifference): ReadonlySet<string> {
-  const { plan, reference } = difference.evidence
-  const { stepIndex = -1 } = moveToBlamedStep(difference.mismatch, plan)
-  const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
-  const features =
-    statementFeatures.get(difference) ??
-    collectCaseFeatures({ ...plan, steps: only(plan.steps) }, only(reference.records))
-  statementFeatures.set(difference, features)
-  return features
 }

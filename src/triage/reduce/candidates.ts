@@ -21,14 +21,14 @@ import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settin
 import { isOriginalCursor } from '../../sql/original.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
+import type { FoundMismatch } from '../key/culprit.js'
+import type { CandidateResult, StillFails } from './plans/search.js'
 import {
-  type FoundMismatch,
   findNewFailures,
   findReproducedMismatch,
   type MismatchSignature,
   mayReproduce,
-} from '../group/identity/signature.js'
-import type { CandidateResult, StillFails } from './plans/search.js'
+} from './signature.js'
 
 export interface CandidateCounts {
   /** Candidates rejected on the reference's result alone, without running on the subject. */
@@ -180,7 +180,7 @@ function findRejectionReason(
   const anew = findNewFailures(plan, reference, signature)
   if (anew) return describeReferenceRejection(plan, reference, anew)
   if (mayReproduce(plan, reference, signature)) return undefined
-  return describeReferenceRejection(plan, reference, signature.verbs)
+  return describeReferenceRejection(plan, reference, new Set(signature.verbs))
 }
 
 /**

@@ -10,7 +10,7 @@ import type { Mismatch } from '../../core/verdict.js'
 import { listIdentifiers } from '../../sql/identifiers.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { listLiterals } from '../../sql/string-value.js'
-import type { FoundMismatch } from '../group/identity/signature.js'
+import type { FoundMismatch } from '../key/culprit.js'
 
 const STEPS_MAX = 60
 

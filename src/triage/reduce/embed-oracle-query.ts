@@ -4,8 +4,8 @@ import type { Statement } from '../../core/statement.js'
 import { findFirstMismatch, tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { Investigation } from '../confirm/investigation.js'
-import type { FoundMismatch } from '../group/identity/signature.js'
-import { buildSymptomSignature } from './repro-templates.js'
+import type { FoundMismatch } from '../key/culprit.js'
+import { standsIn } from './repro-templates.js'
 
 /** How often each plan with an embedded query is tried before falling back to the original mismatch. */
 const TRIES_MAX = 3
@@ -28,11 +28,7 @@ export async function embedOracleQuery(
     const trial = await tryPlan(plan, sides, judges, settings)
     const shown = findFirstMismatch(trial)
     const again = shown && { trial, ...shown }
-    const isSame = again?.oracle.name === found.oracle.name
-    if (
-      isSame &&
-      buildSymptomSignature(again, sides.profile) === buildSymptomSignature(found, sides.profile)
-    )
+    if (again?.oracle.name === found.oracle.name && standsIn(again, found, sides.profile))
       return again
   }
   return found

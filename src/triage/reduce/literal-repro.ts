@@ -12,7 +12,7 @@ import { pickOrdinary, rankUnusual } from '../../values/ordinary.js'
 import { suggestSimplerTypes } from '../../values/simpler-types.js'
 import { parseDuckType } from '../../values/types/duck-type.js'
 import { isTextual } from '../../values/types/opaque-types.js'
-import { getCulpritSql } from '../group/identity/signature.js'
+import { getCulpritSql } from '../key/culprit.js'
 
 /** The maximum number of values to build queries for. */
 const VALUES_MAX = 8

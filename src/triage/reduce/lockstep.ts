@@ -12,9 +12,9 @@ import { isAbsent } from '../../targets/absent.js'
 import type { TriageContext } from '../confirm/isolate.js'
 import { isMissedConflict } from '../explain/symptoms.js'
 import { hasReconnected, listCaseDifferences } from '../group/differences.js'
-import { isReportingDifference } from '../group/identity/difference-key.js'
-import type { FoundMismatch } from '../group/identity/signature.js'
 import type { WaitingDifference } from '../group/queue.js'
+import type { FoundMismatch } from '../key/culprit.js'
+import { isReportingDifference } from '../key/key.js'
 import { truncateEvidenceAfterStep } from './up-to-mismatch.js'
 
 /**

@@ -1,22 +1,19 @@
-import type { Evidence } from '../../core/history.js'
 import { isLivenessCheck } from '../../core/liveness-check.js'
-import { isNotSent } from '../../core/outcome.js'
 import { aloneIn, mapStatements, type Plan } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { isProtocolTestCode } from '../../core/protocol-test.js'
 import type { Statement } from '../../core/statement.js'
-import { type Mismatch, mismatchesIn } from '../../core/verdict.js'
+import { mismatchesIn } from '../../core/verdict.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
 import { listFirstOracleMismatches, type Trial } from '../../execute/both-sides/trial.js'
 import { isUnanswered } from '../../execute/both-sides/unanswered.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { FLAKY_RUNS } from '../confirm/confirm.js'
-import { buildDifferencePattern } from '../group/identity/difference-pattern.js'
-import { collectFindingFacts } from '../group/identity/finding-facts.js'
-import { computeFindingId } from '../group/identity/fingerprint.js'
-import { simplifySymptom } from '../group/identity/general-symptoms.js'
-import { buildMessageTemplate } from '../group/identity/message-template.js'
-import type { FoundMismatch } from '../group/identity/signature.js'
+import type { FoundMismatch } from '../key/culprit.js'
+import { collectFindingFacts } from '../key/finding-facts.js'
+import { computeFindingId } from '../key/id.js'
+import { buildKeyOf } from '../key/key.js'
+import { getStandInNeeds, hasNeeds } from '../key/needs.js'
 import { buildLiteralQueries, buildOrdinaryQuery } from './literal-repro.js'
 
 /**
@@ -57,7 +54,6 @@ export async function tryTemplates(
   profile: Profile,
   { run, shouldStop = () => false, isFlaky = false }: TemplateSearch,
 ): Promise<TemplateSearchResult> {
-  const wanted = buildSymptomSignature(found, profile)
   let executions = 0
   for (const plans of buildTrivialPlans(found, profile.types, isFlaky)) {
     // The last plan selects the whole value in the original protocol mode and nearly always
@@ -75,7 +71,7 @@ export async function tryTemplates(
       if (!trial) return { shown: undefined, executions }
       const shown = listFirstOracleMismatches(trial)
         .map((one) => ({ trial, ...one }))
-        .find((one) => buildSymptomSignature(one, profile) === wanted)
+        .find((one) => standsIn(one, found, profile))
       if (!shown) continue
       const ordinary = await tryOrdinaryValue(shown, profile, run)
       return {
@@ -142,33 +138,12 @@ export function buildLiteralsPlan(found: FoundMismatch, { types }: Profile): Pla
   return mergePlans(buildTrivialPlans(found, types, false)[0] ?? [])
 }
 
-/** Returns a key that is equal if two different statements show the same mismatch. */
-export function buildSymptomSignature(
-  { trial: { evidence }, mismatch }: FoundMismatch,
-  { types }: Profile,
-): string {
-  const pattern = buildDifferencePattern(evidence, mismatch, types)
-  return [
-    mismatch.mismatch,
-    simplifySymptom(pattern, mismatch.mismatch) ?? pattern.how,
-    ...listStepErrorMessages(evidence, mismatch),
-  ].join('\n')
+/** Whether a mismatch of another statement shows the same bug. */
+export function standsIn(one: FoundMismatch, sought: FoundMismatch, profile: Profile): boolean {
+  return hasNeeds(getStandInNeeds(buildKeyOf(sought, profile)), buildKeyOf(one, profile))
 }
 
 const NO_NAMES: Plan = { sessions: [], steps: [], features: [] }
-
-/**
- * Returns the error messages with their identifiers intact, because a different query may fail
- * similarly for a different reason.
- */
-function listStepErrorMessages({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatch) {
-  const outcomes = [reference, subject].flatMap(({ records }) => records[stepIndex]?.outcomes ?? [])
-  return outcomes.flatMap((outcome) =>
-    outcome.kind === 'error' && !isNotSent(outcome)
-      ? [buildMessageTemplate(outcome.message, NO_NAMES)]
-      : [],
-  )
-}
 
 /**
  * Returns the trivial plans in the order to try them: single-value queries in simple mode, the same
@@ -192,6 +167,8 @@ function buildTrivialPlans(
   const queries = buildLiteralQueries(trial.evidence, mismatch, types)
   const ways = sent.delivery === 'simple' ? [sent] : [SIMPLE_MODE, sent]
   const literals = ways.flatMap((way) => queries.map((sql) => alone({ ...way, sql })))
+  if (isUnanswered(mismatch) || mismatch.code === 'unexpected-error')
+    literals.push(...buildParameterQueries(step.statement).map(alone))
   // A race in the server can hang any query, and some value would get the blame. So repeat `SELECT
   // 1` first, which is cheap if it succeeds.
   const times = mismatch.mismatch === 'hang' ? FLAKY_RUNS : 0
@@ -215,6 +192,30 @@ function buildTrivialPlans(
     steps: plan.steps.slice(0, stepIndex + 1).with(stepIndex, { ...step, statement }),
   }))
   return [[...literals, ...plain.map(alone)], stepIndex > 0 && !isFlaky ? inPlace : []]
+}
+
+/** Each is sent alone, and a long INSERT repeats its values. */
+const PARAMETERS_MAX = 24
+
+/** Builds a query for each parameter of a statement. Some servers mishandle a value only with a cast, or only without. */
+function buildParameterQueries({ params, delivery, wire = {} }: Statement): readonly Statement[] {
+  const { bound, declared, formats: _, ...options } = wire
+  const all = params.map((one, at) => ({
+    params: [one],
+    delivery: delivery === 'pipeline' ? 'extended' : delivery,
+    wire: {
+      ...options,
+      ...(bound && { bound: bound[at] }),
+      ...(declared && { declared: declared[at] }),
+    },
+  }))
+  const distinct = [...new Map(all.map((one) => [JSON.stringify(one), one])).values()]
+  return [true, false].flatMap((isCast) =>
+    distinct.slice(0, PARAMETERS_MAX).map((one) => ({
+      ...one,
+      sql: isCast ? `SELECT $1::${one.params[0]?.type}` : 'SELECT $1',
+    })),
+  )
 }
 
 const SIMPLE_MODE: Omit<Statement, 'sql'> = { params: [], delivery: 'simple' }

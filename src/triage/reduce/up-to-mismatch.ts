@@ -3,7 +3,7 @@ import { type Plan, statementAt } from '../../core/plan.js'
 import { mismatchesIn } from '../../core/verdict.js'
 import { judgeWithOracles } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
-import type { FoundMismatch } from '../group/identity/signature.js'
+import type { FoundMismatch } from '../key/culprit.js'
 
 /**
  * Drops the steps after a mismatch, so that confirming an early mismatch in a long case is fast.

@@ -13,7 +13,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { runKnownCheckCommand } from '../../../src/cli/handlers/known/known-check.js'
 import { runKnownListCommand } from '../../../src/cli/handlers/known/known-list.js'
 import { runReplayCommand } from '../../../src/cli/handlers/replay/replay.js'
-import { addKnownDifference, addKnownDifferences } from '../../../src/commands/known/known-add.js'
+import { addKnownDifferences } from '../../../src/commands/known/known-add.js'
 import { readKnownFolder } from '../../../src/commands/known/known-folder.js'
 import { type Lab, startLab } from '../../../src/lab/lab.js'
 import { printedBy } from '../../promises/stored.js'
@@ -70,7 +70,7 @@ test.each([
   const script = join(folder, `warned-${isWarned}.sql`)
   writeFileSync(script, text)
   const flags = { ...targets, known: `${script}.known`, issue: '#7', reason: 'no', quiet: true }
-  const { code, stderr } = await printedBy(() => addKnownDifference(script, flags))
+  const { code, stderr } = await printedBy(() => addKnownDifferences([script], flags))
   expect([code, stderr.includes('even if a different bug causes it')]).toEqual([0, isWarned])
 })
 
@@ -78,7 +78,8 @@ test('a known difference is counted instead of reported, and becomes stale after
   const [first] = await replayed()
   expect(first).toBe(1)
   const id = JSON.parse(latest('report.json')).findings[0].id as string
-  const add = (more: object) => captureOutput(() => addKnownDifference(id, { out, known, ...more }))
+  const add = (more: object) =>
+    captureOutput(() => addKnownDifferences([id], { out, known, ...more }))
   await expect(add({ reason: 'no' })).rejects.toThrow('needs an issue')
   await expect(add({ issue: '#7', reason: ' ' })).rejects.toThrow('needs a reason')
   const both = addKnownDifferences([id, 'GE-00000000'], { out, known, issue: '#7', reason: 'no' })

@@ -17,7 +17,7 @@ import { investigateMismatch } from '../../../src/triage/confirm/investigate.js'
 import {
   buildMismatchSignature,
   findReproducedMismatch,
-} from '../../../src/triage/group/identity/signature.js'
+} from '../../../src/triage/reduce/signature.js'
 import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

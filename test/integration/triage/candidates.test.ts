@@ -6,8 +6,8 @@ import type { Oracle } from '../../../src/core/verdict.js'
 import { executeOnTarget } from '../../../src/execute/both-sides/one-side.js'
 import { findFirstMismatch, judgeWithOracles } from '../../../src/execute/both-sides/trial.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { buildMismatchSignature } from '../../../src/triage/group/identity/signature.js'
 import { createCandidateRunner } from '../../../src/triage/reduce/candidates.js'
+import { buildMismatchSignature } from '../../../src/triage/reduce/signature.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
 const duckdbs = twoDuckDBs('candidates', 1)

@@ -11,10 +11,7 @@ import { ignoreDifferences } from '../../../src/triage/confirm/focus-oracle.js'
 import type { Investigation } from '../../../src/triage/confirm/investigation.js'
 import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
 import { listCaseDifferences } from '../../../src/triage/group/differences.js'
-import {
-  buildDifferenceKey,
-  type DifferenceKey,
-} from '../../../src/triage/group/identity/difference-key.js'
+import { buildDifferenceKey, type DifferenceKey } from '../../../src/triage/key/key.js'
 import { triageCase } from '../../../src/triage/whole-case.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'

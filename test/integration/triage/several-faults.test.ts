@@ -22,7 +22,7 @@ import { diagnoseMismatch } from '../../../src/triage/explain/blame/diagnosis.js
 import { findWrongWriteOfKind } from '../../../src/triage/explain/wrong-write.js'
 import { Findings } from '../../../src/triage/findings.js'
 import { listCaseDifferences } from '../../../src/triage/group/differences.js'
-import { WriteKind } from '../../../src/triage/group/identity/write-kind.js'
+import { WriteKind } from '../../../src/triage/group/write-kind.js'
 import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
   type Lie,

@@ -13,8 +13,8 @@ import type {
   ConfirmedReduction,
   ShrinkOptions,
 } from '../../../src/triage/confirm/investigation.js'
-import { buildMismatchSignature } from '../../../src/triage/group/identity/signature.js'
 import { reduceAndConfirmCase } from '../../../src/triage/reduce/shrink.js'
+import { buildMismatchSignature } from '../../../src/triage/reduce/signature.js'
 import { type Lie, lyingTarget, wrongCells } from '../../unit/runner/lying-target.js'
 import type { TwoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

@@ -4,7 +4,7 @@ import { listSilentChangesBetween } from '../../../src/commands/replay/version-c
 import type { Evidence } from '../../../src/core/history.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import type { Mismatch } from '../../../src/core/verdict.js'
-import { describeVersionChange } from '../../../src/triage/group/identity/change-text.js'
+import { describeVersionChange } from '../../../src/triage/key/change-text.js'
 
 const row: Outcome = { kind: 'rows', columns: [], rows: [['1']] }
 const error = (message: string): Outcome => ({ kind: 'error', errorClass: 'binder', message })

@@ -9,7 +9,7 @@ import { migrateMismatch } from '../../../src/stored/log-mismatches.js'
 import { parseOutcomes, parseViolation } from '../../../src/stored/log-outcomes.js'
 import { parseSymptom } from '../../../src/stored/log-symptoms.js'
 import { lab } from '../../../src/targets/profile/lab.js'
-import { buildDifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
+import { buildDifferenceKey } from '../../../src/triage/key/key.js'
 import { EXAMPLES } from '../triage/released-examples.js'
 
 const STEP = { session: 'a', text: 'FROM t', reference: 'done', subject: 'done' }

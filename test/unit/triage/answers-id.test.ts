@@ -3,7 +3,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import type { Evidence, History } from '../../../src/core/history.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import type { Mismatch } from '../../../src/core/verdict.js'
-import { computeResultsId } from '../../../src/triage/group/identity/answers-id.js'
+import { computeResultsId } from '../../../src/triage/key/exact.js'
 
 const { plan } = parseCase('SELECT i FROM t;', 'a.sql')
 

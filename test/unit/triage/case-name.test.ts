@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { buildCaseSlug, slugify } from '../../../src/triage/group/identity/case-name.js'
+import { buildCaseSlug, slugify } from '../../../src/cases/case-name.js'
 
 const DECIMALS = 'CREATE TABLE t (d DECIMAL(18,2), e DECIMAL(9,1));'
 

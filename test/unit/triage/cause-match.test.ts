@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
+import { usesOf } from '../../../src/sql/uses.js'
 import { parseSymptom } from '../../../src/stored/log-symptoms.js'
 import { buildCauseMatch } from '../../../src/triage/excuse/known/cause-match.js'
-import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
 import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
-import type { DifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
-import { usesOf } from '../../../src/triage/group/identity/uses.js'
+import type { DifferenceKey } from '../../../src/triage/key/key.js'
+import { hasNeeds } from '../../../src/triage/key/needs.js'
 import { accepted } from './accepted.js'
 
 const ARROW = 'an error: Binder Error: Deprecated lambda arrow (->) detected'
@@ -23,12 +23,8 @@ test('one known difference covers an error message in every statement, but no ot
   )
   const again = readMatch(match ? printMatch(match) : '')
   expect(again).toEqual(match)
-  expect(
-    again && coversDifference(again, seen('outcome', 'CREATE TABLE t AS SELECT 1', ARROW)),
-  ).toBe(true)
-  expect(again && coversDifference(again, seen('outcome', 'SELECT 1', 'an error: Other'))).toBe(
-    false,
-  )
+  expect(again && hasNeeds(again, seen('outcome', 'CREATE TABLE t AS SELECT 1', ARROW))).toBe(true)
+  expect(again && hasNeeds(again, seen('outcome', 'SELECT 1', 'an error: Other'))).toBe(false)
 })
 
 test('a message that an earlier version truncated in the middle of a word is still covered', () => {
@@ -48,7 +44,7 @@ test('one known difference covers the wrong values of an operator, whatever the 
   )
   expect(match?.uses).toEqual(['~'])
   const covered = (kind: DifferenceKey['kind'], sql: string) =>
-    match !== undefined && coversDifference(match, seen(kind, sql, 'other values'))
+    match !== undefined && hasNeeds(match, seen(kind, sql, 'other values'))
   expect(covered('affected-rows', "DELETE FROM t WHERE name ~ 'b'")).toBe(true)
   expect(covered('value', 'SELECT 2 + 2')).toBe(false)
   expect(covered('outcome', "SELECT 'a' ~ 'b'")).toBe(false)

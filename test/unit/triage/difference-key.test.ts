@@ -5,9 +5,9 @@ import type { MismatchCode } from '../../../src/core/mismatch-code.js'
 import { LOCATION } from '../../../src/core/mismatch-location.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { statement } from '../../../src/core/statement.js'
-import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
 import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
-import { buildDifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
+import { buildDifferenceKey } from '../../../src/triage/key/key.js'
+import { hasNeeds } from '../../../src/triage/key/needs.js'
 import { accepted } from './accepted.js'
 
 const READ = 'SELECT * FROM lake.main.t1'
@@ -44,12 +44,12 @@ test('a known difference that names a missing object covers only that object', (
     'kind=outcome skeleton="SELECT * FROM i1.i2.i3" missing="ducklake_inlined_delete_n"',
   )
   expect(failing(COVERED).missing).toBe('ducklake_inlined_delete_n')
-  expect(coversDifference(known.match, failing(COVERED))).toBe(true)
+  expect(hasNeeds(known.match, failing(COVERED))).toBe(true)
   for (const other of [
     'Catalog Error: Table with name t1 does not exist!',
     'Catalog Error: ducklake_inlined_delete_1 is broken',
   ])
-    expect(coversDifference(known.match, failing(other))).toBe(false)
+    expect(hasNeeds(known.match, failing(other))).toBe(false)
 })
 
 test('the missing object is also parsed from a PostgreSQL error', () => {
@@ -124,15 +124,15 @@ test.each([
         { issue: '#7', reason: 'a test', applies: [] },
         { anyTypes },
       ).header.known
-      expect(coversDifference(match, sighting)).toBe(true)
-      expect(coversDifference(match, buildKeyWithoutStep(kind, other))).toBe(false)
+      expect(hasNeeds(match, sighting)).toBe(true)
+      expect(hasNeeds(match, buildKeyWithoutStep(kind, other))).toBe(false)
     }
   },
 )
 
 test('an entry that an earlier version wrote for concurrent clients still matches', () => {
   const { known } = accepted('kind=value skeleton="" types="" shows="another value"')
-  expect(coversDifference(known.match, buildKeyWithoutStep('value', 'wrong-value'))).toBe(true)
+  expect(hasNeeds(known.match, buildKeyWithoutStep('value', 'wrong-value'))).toBe(true)
 })
 
 test('the symptom of a wrong error does not depend on the other faults of its response', () => {

@@ -3,9 +3,9 @@ import { differential } from '../../../oracles/differential/differential.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { statement } from '../../../src/core/statement.js'
 import type { Mismatch, MismatchKind } from '../../../src/core/verdict.js'
-import { buildDifferencePattern } from '../../../src/triage/group/identity/difference-pattern.js'
-import { collectFindingFacts } from '../../../src/triage/group/identity/finding-facts.js'
-import { formatSignatureLines } from '../../../src/triage/group/identity/fingerprint.js'
+import { collectFindingFacts } from '../../../src/triage/key/finding-facts.js'
+import { formatSignatureLines } from '../../../src/triage/key/id.js'
+import { buildDifferencePattern } from '../../../src/triage/key/symptom.js'
 import { DONE, evidenceOf, failed, integers } from '../oracles/evidence.js'
 
 function found(kind: MismatchKind, more: Partial<Mismatch> = {}): Mismatch {

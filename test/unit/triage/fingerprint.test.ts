@@ -4,12 +4,12 @@ import type { Outcome } from '../../../src/core/outcome.js'
 import type { Plan } from '../../../src/core/plan.js'
 import { type Statement, statement } from '../../../src/core/statement.js'
 import type { MismatchKind } from '../../../src/core/verdict.js'
-import type { DifferencePattern } from '../../../src/triage/group/identity/difference-pattern.js'
 import {
   computeFindingId,
   type FindingFacts,
   formatSignatureLines,
-} from '../../../src/triage/group/identity/fingerprint.js'
+} from '../../../src/triage/key/id.js'
+import type { DifferencePattern } from '../../../src/triage/key/symptom.js'
 
 const rows = (type: string, cell: string): Outcome => ({
   kind: 'rows',

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
 import { parseSymptom } from '../../../src/stored/log-symptoms.js'
-import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
 import { buildSystematicMatch } from '../../../src/triage/excuse/known/systematic-match.js'
-import type { DifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
+import type { DifferenceKey } from '../../../src/triage/key/key.js'
+import { hasNeeds } from '../../../src/triage/key/needs.js'
 
 function seen(kind: DifferenceKey['kind'], shows: string, skeleton = 'SELECT 1'): DifferenceKey {
   return {
@@ -22,8 +22,7 @@ test('one known difference covers errors without a SQLSTATE, for any statement a
   expect(line).toBe('kind=protocol skeleton=any shows="no SQLSTATE"')
   const again = readMatch(line)
   expect(again).toEqual(match)
-  const covered = (sighting: DifferenceKey) =>
-    again !== undefined && coversDifference(again, sighting)
+  const covered = (sighting: DifferenceKey) => again !== undefined && hasNeeds(again, sighting)
   expect(covered({ ...seen('protocol', 'no SQLSTATE', 'DROP TABLE i1'), oracle: 'wire' })).toBe(
     true,
   )
@@ -47,10 +46,8 @@ test('all types described as text are one cause, and so are all tags sent as UPD
   expect(shows('type', 'UUID became oid 25')).toBe(shows('type', 'DATE became oid 25'))
   expect(shows('tag', 'INSERT n n became UPDATE n')).toBe(shows('tag', 'SELECT n became UPDATE n'))
   const match = buildSystematicMatch(seen('type', 'UUID became oid 25'))
-  expect(match && coversDifference(match, seen('type', 'DATE became oid 25', 'SELECT i1'))).toBe(
-    true,
-  )
-  expect(match && coversDifference(match, seen('type', 'DATE became oid 1114'))).toBe(false)
+  expect(match && hasNeeds(match, seen('type', 'DATE became oid 25', 'SELECT i1'))).toBe(true)
+  expect(match && hasNeeds(match, seen('type', 'DATE became oid 1114'))).toBe(false)
   // What a function returns says nothing about other columns.
   expect(
     buildSystematicMatch({ ...seen('type', 'DATE became oid 25'), uses: ['max'] }),

@@ -12,7 +12,7 @@ import { migrateMismatch } from '../../../src/stored/log-mismatches.js'
 import {
   formatStoredSentence,
   formatStoredSummary,
-} from '../../../src/triage/group/identity/stored-sentences.js'
+} from '../../../src/triage/key/stored-sentences.js'
 import { EXAMPLES, identify } from './released-examples.js'
 
 /** Computed by release 286617f5, which had no codes. Users have stored such strings, so never update them. */

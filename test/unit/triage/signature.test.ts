@@ -4,14 +4,8 @@ import type { Outcome } from '../../../src/core/outcome.js'
 import { planOfStatements } from '../../../src/core/plan.js'
 import { statement } from '../../../src/core/statement.js'
 import type { Mismatch, MismatchKind } from '../../../src/core/verdict.js'
-import {
-  buildDifferencePattern,
-  formatDifferencePattern,
-} from '../../../src/triage/group/identity/difference-pattern.js'
-import {
-  buildMessageTemplate,
-  isSameTemplate,
-} from '../../../src/triage/group/identity/message-template.js'
+import { buildMessageTemplate, isSameTemplate } from '../../../src/triage/key/message-template.js'
+import { buildDifferencePattern, formatDifferencePattern } from '../../../src/triage/key/symptom.js'
 
 function mismatch(kind: MismatchKind, reference: string, subject: string): Mismatch {
   const more = { kind: 'mismatch', stepIndex: 0, summary: 'it differs', ignored: [] } as const

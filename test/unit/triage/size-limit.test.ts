@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import type { MismatchKind } from '../../../src/core/verdict.js'
-import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
-import { buildDifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
-import { collectFindingFacts } from '../../../src/triage/group/identity/finding-facts.js'
-import {
-  computeFindingId,
-  formatSignatureLines,
-} from '../../../src/triage/group/identity/fingerprint.js'
+import { collectFindingFacts } from '../../../src/triage/key/finding-facts.js'
+import { computeFindingId, formatSignatureLines } from '../../../src/triage/key/id.js'
+import { buildDifferenceKey } from '../../../src/triage/key/key.js'
+import { hasNeeds } from '../../../src/triage/key/needs.js'
 import { evidenceOf, integers } from '../oracles/evidence.js'
 import { accepted } from './accepted.js'
 
@@ -48,7 +45,5 @@ test.each([
   [MATCH, [true, true]],
 ])('known difference %s', (match, covered) => {
   const { known } = accepted(match)
-  expect([ONE_OF_TWO, CUT].map(({ sighting }) => coversDifference(known.match, sighting))).toEqual(
-    covered,
-  )
+  expect([ONE_OF_TWO, CUT].map(({ sighting }) => hasNeeds(known.match, sighting))).toEqual(covered)
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { listInputs } from '../../../src/triage/group/identity/write-kind.js'
+import { listInputs } from '../../../src/triage/group/write-kind.js'
 
 const SETUP = `-- goldeneye case 1
 CREATE SEQUENCE ids;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { listWriteNames } from '../../../src/triage/group/identity/write-kind.js'
+import { listWriteNames } from '../../../src/triage/group/write-kind.js'
 
 test('a query can be a wrong write only if it advances a sequence', () => {
   const listNames = (text: string) => listWriteNames(parseCase(text, 'case').plan, 'changed')

@@ -8,7 +8,7 @@ import { type Mismatch, mismatchesIn, STATE_ORACLE } from '../../../core/verdict
 import { isMaskedByStop } from '../../../execute/both-sides/stopped-nodes.js'
 import type { Trial } from '../../../execute/both-sides/trial.js'
 import { statementKind } from '../../../sql/statement-kind.js'
-import { buildDifferencePattern } from '../../../triage/group/identity/difference-pattern.js'
+import { buildDifferencePattern } from '../../../triage/key/symptom.js'
 import {
   ANSWER,
   buildCheckMismatch,

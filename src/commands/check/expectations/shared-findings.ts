@@ -3,8 +3,8 @@ import type { Sides } from '../../../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../../report/events.js'
 import { listCaseDifferences } from '../../../triage/group/differences.js'
 import { buildFindingEvents } from '../../../triage/group/finding-events.js'
-import { computeResultsId } from '../../../triage/group/identity/answers-id.js'
 import { buildUnreduced } from '../../../triage/group/unreduced.js'
+import { computeResultsId } from '../../../triage/key/exact.js'
 import type { CaseVerdict } from './compare-run.js'
 
 /** The mismatches that the baseline has too. They do not fail the run, so each symptom gets one unreduced example. */

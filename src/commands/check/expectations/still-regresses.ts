@@ -5,12 +5,9 @@ import type { Profile } from '../../../core/profile.js'
 import type { Mismatch } from '../../../core/verdict.js'
 import { isUnanswered } from '../../../execute/both-sides/unanswered.js'
 import type { MismatchPredicate } from '../../../triage/confirm/focus-oracle.js'
-import { buildDifferencePattern } from '../../../triage/group/identity/difference-pattern.js'
-import { buildMessageTemplate } from '../../../triage/group/identity/message-template.js'
-import {
-  findLossExtent,
-  getMismatchStatementKinds,
-} from '../../../triage/group/identity/signature.js'
+import { findLossExtent } from '../../../triage/key/culprit.js'
+import { buildDifferenceKey } from '../../../triage/key/key.js'
+import { buildMessageTemplate } from '../../../triage/key/message-template.js'
 
 /** The expected failures that a job has seen. They tell a regression from the server's old bugs. */
 export class OldBugs {
@@ -47,7 +44,10 @@ export class OldBugs {
   /** One symptom for each kind of statement in the step's text. */
   private listSymptoms(mismatch: Mismatch, evidence: Evidence): string[] {
     const { facts = {}, stepIndex = -1 } = mismatch
-    const { how } = buildDifferencePattern(evidence, mismatch, this.profile.types)
+    const { pattern, verbs } = buildDifferenceKey('', mismatch, {
+      evidence,
+      types: this.profile.types,
+    })
     const last = evidence.subject.records[stepIndex]?.outcomes.at(-1)
     const error = last?.kind === 'error' && [
       last.sqlstate,
@@ -55,13 +55,13 @@ export class OldBugs {
     ]
     const parts = [
       getAnomalyName(mismatch),
-      how,
+      pattern,
       facts.type,
       facts.cell?.expected,
       facts.nodes && facts.name,
       error,
     ]
-    const [first = '', ...others] = getMismatchStatementKinds(mismatch, evidence.plan)
+    const [first = '', ...others] = verbs
     return [first, ...others].map((kind) => JSON.stringify([kind, ...parts]))
   }
 }

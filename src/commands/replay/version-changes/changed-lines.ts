@@ -1,7 +1,7 @@
 import type { KnownMatch } from '../../../core/known.js'
 import type { EventBody } from '../../../report/events.js'
 import { describeChangeCause, listCauseMatches } from '../../../triage/excuse/known/cause-match.js'
-import { buildDifferenceKey } from '../../../triage/group/identity/difference-key.js'
+import { buildDifferenceKey } from '../../../triage/key/key.js'
 import type { ReplayRun } from '../files/replay-run.js'
 import type { WindowDifference } from '../streaming/window-context.js'
 import type { ChangedStep } from './all-changes.js'

@@ -14,6 +14,7 @@ import { formatCommand, LAUNCHER } from '../../../core/launcher.js'
 import type { Step } from '../../../core/plan.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import { readRun } from '../../../report/render.js'
+import type { RunSummary } from '../../../report/summary.js'
 import { addLakeClients } from '../../../runner/open-targets/lake-run.js'
 import { findMissingSecret } from '../../../runner/required-capabilities.js'
 import type { InputOptions, RunOptions } from '../options.js'
@@ -22,12 +23,12 @@ import { isFindingId } from './case-files.js'
 import { type InputsOptions, loadInputs, printSkippedFiles } from './load-inputs.js'
 
 /** The record of the finding in `<run>/findings/GE-.../case.sql`; undefined for any other file. */
-export function readFindingRecord(file: string) {
+export function readFindingRecord(file: string, runs = new Map<string, RunSummary>()) {
   const id = basename(dirname(resolve(file)))
   const folder = join(dirname(file), '..', '..')
   const isOfRun = isFindingId(id) && basename(file) === 'case.sql'
   if (!isOfRun || !existsSync(join(folder, EVENTS_FILE))) return undefined
-  const run = readRun(folder)
+  const run = runs.getOrInsertComputed(folder, () => readRun(folder))
   const finding = run.findings.find((one) => one.id === id)
   return finding && { finding, run }
 }

@@ -24,6 +24,8 @@ export interface NodeStop {
   readonly sent: Sent
   /** See `MismatchFacts.suspectSteps`. */
   readonly suspectSteps?: readonly number[]
+  /** See `MismatchFacts.missedStep`. */
+  readonly missedStep?: number
   /** When the control ended. */
   readonly atNs: bigint
 }
@@ -45,6 +47,10 @@ export class ServerWatch implements ServerHealth {
   readonly stops: NodeStop[] = []
   /** Called with each new stop. */
   onStop: ((stop: NodeStop) => void) | undefined
+  /** Finds the `missedStep` of a new stop, given the executions that it joins. */
+  findMissedStep:
+    | ((stop: NodeStop, suspects: readonly Suspect[]) => Promise<Partial<NodeStop> | undefined>)
+    | undefined
   /** Set while a suite is recorded, which a stop ends with a UsageError. */
   needsAllNodes = false
   private readonly plain = new PlainControl()
@@ -120,7 +126,13 @@ export class ServerWatch implements ServerHealth {
       if (this.stops.length > known) return
       const startedNs = this.options.nowNs()
       const { stoppedNodes } = this
-      const control = await this.sendControl(target, { limits, home, stoppedNodes })
+      const other = [...this.routes.keys()].find(
+        (one) => one !== home && !stoppedNodes.includes(one),
+      )
+      const send = (through: string) =>
+        this.sendControl(target, { limits, home: through, stoppedNodes })
+      // The control says nothing if it is sent through the node that has stopped.
+      const control = (await send(home)) ?? (other === undefined ? undefined : await send(other))
       if (control?.nodes.length) return this.addStop(control)
       this.suspects.push(describeControl(startedNs, this.options.nowNs()))
       if (control) this.clearBefore(startedNs)
@@ -157,13 +169,14 @@ export class ServerWatch implements ServerHealth {
     )
   }
 
-  private addStop(control: Pick<NodeStop, 'nodes' | 'home'>): void {
+  private async addStop(control: Pick<NodeStop, 'nodes' | 'home'>): Promise<void> {
     const sent = joinSuspects(this.suspects)
     const suspectSteps = listSuspectSteps(sent, this.suspects, {
       ...control,
       workedNs: this.workedNs,
     })
-    const stop = { ...control, sent, suspectSteps, atNs: this.options.nowNs() }
+    const found = { ...control, sent, suspectSteps, atNs: this.options.nowNs() }
+    const stop = { ...found, ...(await this.findMissedStep?.(found, this.suspects)) }
     this.stops.push(stop)
     this.suspects = []
     this.onStop?.(stop)

@@ -81,7 +81,7 @@ function findCreationNs(
 }
 
 /** The steps that may change something, with the BEGIN and the end of their transactions. */
-function listWrites({ plan, records }: Sent): readonly number[] {
+export function listWrites({ plan, records }: Sent): readonly number[] {
   const writes: number[] = []
   const open = new Map<string, { readonly steps: number[]; hasWrite: boolean }>()
   for (const [at, step] of plan.steps.entries()) {
@@ -97,7 +97,11 @@ function listWrites({ plan, records }: Sent): readonly number[] {
   return writes.sort((one, other) => one - other)
 }
 
-function listArrivals({ sent, state = [] }: Suspect, nodes: readonly string[]): readonly bigint[] {
+/** When each object that these nodes have was first named. */
+export function listArrivals(
+  { sent, state = [] }: Suspect,
+  nodes: readonly string[],
+): readonly bigint[] {
   const [first, ...others] = listReplicas(state).filter(({ node }) => nodes.includes(node))
   const keys = [...(first?.objects.keys() ?? [])]
   const unseen = new Set(

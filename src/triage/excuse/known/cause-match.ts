@@ -2,8 +2,8 @@ import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import type { KnownMatch } from '../../../core/known.js'
 import { MISMATCH_KINDS, type MismatchKind } from '../../../core/verdict.js'
 import type { EventBody } from '../../../report/events.js'
-import type { DifferenceKey } from '../../group/identity/difference-key.js'
-import { coversDifference } from './covers.js'
+import type { DifferenceKey } from '../../key/key.js'
+import { hasNeeds } from '../../key/needs.js'
 
 /** Mismatch kinds that a change in the value of an expression can cause. */
 const VALUE_KINDS: readonly MismatchKind[] = ['value', 'row-count', 'affected-rows', 'order']
@@ -42,7 +42,7 @@ export function describeChangeCause(
   const { kind, shows, change = kind } = key
   if (kind === 'type') return `a different type: ${shows}`
   if (!VALUE_KINDS.includes(kind)) return change
-  const cause = causes.find((one) => one.uses !== undefined && coversDifference(one, key))
+  const cause = causes.find((one) => one.uses !== undefined && hasNeeds(one, key))
   return cause?.uses ? `different values with ${cause.uses.join(' ')}` : change
 }
 

@@ -1,18 +1,28 @@
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
-import { type Diagnosed, findRootCause, isStaleDiagnosis } from '../../../core/diagnosis.js'
+import {
+  type Diagnosed,
+  diagnoseNoEffect,
+  findRootCause,
+  isStaleDiagnosis,
+} from '../../../core/diagnosis.js'
 import type { KnownMatch } from '../../../core/known.js'
 import type { Plan } from '../../../core/plan.js'
+import { statementsOf } from '../../../core/plan.js'
 import { isDataMismatch } from '../../../core/severity.js'
+import { isUnspecificChange } from '../../../core/symptom.js'
+import { printValueChange } from '../../../core/symptom-text.js'
 import { parseValueSymptom } from '../../../core/value-format.js'
+import { isSingleValueSelect } from '../../../sql/one-value.js'
 import { skeleton } from '../../../sql/skeleton.js'
-import { isRead } from '../../../sql/statement-kind.js'
-import { suggestDiagnosis } from '../../explain/symptoms.js'
+import { isRead, statementKind } from '../../../sql/statement-kind.js'
+import { mayFollowWrite, suggestDiagnosis } from '../../explain/symptoms.js'
 import type { Finding } from '../../group/finding.js'
-import type { DifferenceKey } from '../../group/identity/difference-key.js'
-import { WriteKind } from '../../group/identity/write-kind.js'
-import { coversDifference, coversLoss } from './covers.js'
+import { WriteKind } from '../../group/write-kind.js'
+import { hashExactCase, printKey } from '../../key/exact.js'
+import type { DifferenceKey } from '../../key/key.js'
+import { hasNeeds } from '../../key/needs.js'
 import { expandSpellings, findAfterStep, type KnownCase } from './known-case.js'
-import { coversByEntry, hashExactCase, needsReplay, showsIgnored } from './own-case.js'
+import { coversByEntry, needsReplay, showsIgnored } from './own-case.js'
 
 export interface StatementsNotSent {
   readonly known: KnownCase
@@ -100,9 +110,7 @@ export class KnownDifferences {
   find(key: DifferenceKey): KnownCase | undefined {
     const isCovering = (one: KnownCase) => !one.known.match.exact && this.covers(one, key)
     return (
-      this.all.find(isCovering) ??
-      this.others.find(isCovering) ??
-      this.learned.get(serializeKey(key))
+      this.all.find(isCovering) ?? this.others.find(isCovering) ?? this.learned.get(printKey(key))
     )
   }
 
@@ -125,7 +133,7 @@ export class KnownDifferences {
       const isAlike =
         key.code || match.skeleton === ANY_STATEMENT || match.skeleton.startsWith(verb)
       const anywhere = { ...match, skeleton: ANY_STATEMENT, types: undefined }
-      if (isAlike && needsReplay(one, key) && coversDifference(anywhere, key))
+      if (isAlike && needsReplay(one, key) && hasNeeds(anywhere, key))
         this.replayed.set(name, this.replayed.get(name) ?? (await shows(one)))
     }
   }
@@ -157,20 +165,51 @@ export class KnownDifferences {
   /** The same results can come with a closed connection or with a crash. */
   withAnswers(answers: string | undefined, key: DifferenceKey): KnownCase | undefined {
     const one = this.byResultsId.get(answers ?? '')
-    return one && coversLoss(one.known.match, key) && this.isShown(one, key) ? one : undefined
+    const { lost, running } = one?.known.match ?? {}
+    return one && hasNeeds({ lost, running }, key) && this.isShown(one, key) ? one : undefined
   }
 
   /** Whether a mismatch might match a known difference once its statement is reduced. */
   mayBecomeKnown({ oracle, kind }: DifferenceKey): boolean {
     return this.all.some(({ known: { match } }) => {
       const isSameKind = match.kinds === 'any' || match.kinds.includes(kind)
-      return isSameKind && (match.oracle ?? oracle) === oracle && match.skeleton !== ANY_STATEMENT
+      const needsReduction = match.skeleton !== ANY_STATEMENT || match.alike !== undefined
+      return isSameKind && (match.oracle ?? oracle) === oracle && needsReduction
+    })
+  }
+
+  /** Whether triage is likely to find that an entry covers a mismatch. `own` has only the steps that lead to it. */
+  resembles(key: DifferenceKey, own: Plan): boolean {
+    const kinds = new Set(statementsOf(own).map(({ sql }) => statementKind(sql)))
+    const isIgnored = [...kinds].some((kind) => this.diagnosed(diagnoseNoEffect(kind)))
+    const hasWrite = (write: WriteKind) => write.allIn(own, Infinity).length > 0
+    if (mayFollowWrite(key) && (isIgnored || this.writes.values().some(hasWrite))) return true
+    // Many bugs give wrong rows, and only the way in which a value is wrong tells them apart.
+    if (isDataMismatch(key.kind) && key.kind !== 'value') return false
+    const { change } = key.symptom
+    const isVague = key.kind === 'value' && isUnspecificChange(change)
+    return this.all.some(({ known: { match } }) => {
+      const { kinds, shows, edge, request, skeleton, types = [] } = match
+      if (shows === undefined) return false
+      if (isVague)
+        return (
+          !key.writes &&
+          shows === key.shows &&
+          isSingleValueSelect({ skeleton, types }) &&
+          key.types.includes(types.join())
+        )
+      // Reduction may find the same bug in a simpler type.
+      const isOfOtherType = change && shows === `${types.join()}: ${printValueChange(change)}`
+      return hasNeeds(
+        { kinds, edge, ...(!isOfOtherType && { shows, request: request && 'simple' }) },
+        key,
+      )
     })
   }
 
   /** Remembers which known difference, if any, a mismatch matched after reduction. */
   learn(key: DifferenceKey, known: KnownCase | undefined): void {
-    const name = serializeKey(key)
+    const name = printKey(key)
     const isAmbiguous = this.learned.has(name) && this.learned.get(name) !== known
     const { cause, exact } = known?.known.match ?? {}
     const needsRerun = exact || (cause && !suggestDiagnosis(key))
@@ -200,12 +239,13 @@ export class KnownDifferences {
 
 /**
  * Whether a known difference can match without a rerun. Many bugs produce wrong rows, so a match
- * that names the write or the cause of wrong rows needs a rerun to confirm it.
+ * that names the write or the cause of wrong rows needs a rerun to confirm it. The wrong response to that write does not.
  */
 function matchesWithoutRerun({ known: { match }, case: { plan } }: KnownCase): boolean {
   const { after, cause } = match
   return (
-    after === undefined &&
+    (after === undefined ||
+      (match.kinds !== 'any' && match.kinds.join() === 'outcome' && match.skeleton === after)) &&
     !isStaleDiagnosis(cause) &&
     !(cause && mayDependOnEarlierSteps(match, plan))
   )
@@ -238,19 +278,4 @@ function coversEveryResult({ known: { match } }: KnownCase): boolean {
     return false
   const isCrash = kinds !== 'any' && kinds.join() === 'crash'
   return isCrash || (kinds === 'any' && oracle === undefined && shows === undefined)
-}
-
-function serializeKey(key: DifferenceKey): string {
-  const { oracle, kind, skeleton: shape, types, shows, format, limit, missing } = key
-  const rest = [
-    key.edge,
-    key.effect,
-    key.suspects,
-    key.code,
-    key.lost,
-    key.running,
-    key.programs,
-    key.writes,
-  ]
-  return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing, ...rest])
 }

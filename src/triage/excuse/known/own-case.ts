@@ -2,23 +2,22 @@
 
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import type { KnownMatch } from '../../../core/known.js'
-import { type Plan, statementsOf } from '../../../core/plan.js'
-import { shortHash } from '../../../core/short-hash.js'
+import { statementsOf } from '../../../core/plan.js'
 import { OUTAGE_ORACLE } from '../../../core/verdict.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
 import { changesSearchPath, readSetting } from '../../../sql/setting.js'
 import { skeleton } from '../../../sql/skeleton.js'
 import { statementKind } from '../../../sql/statement-kind.js'
-import { type DifferenceKey, listPrograms } from '../../group/identity/difference-key.js'
-import { coversDifference } from './covers.js'
+import { type DifferenceKey, listPrograms } from '../../key/key.js'
+import { hasNeeds } from '../../key/needs.js'
 import { hasWrites } from './earlier-writes.js'
 import type { KnownCase } from './known-case.js'
 
 export function coversByEntry(entry: KnownCase, key: DifferenceKey): boolean {
   const { match } = entry.known
   const { plan } = entry.case
-  if (!coversDifference(match, key)) return false
+  if (!hasNeeds(match, key)) return false
   if (match.skeleton !== ANY_STATEMENT && !hasWrites(plan.steps, key.writes)) return false
   if (needsOwnStatement(match, key))
     return statementsOf(plan).some(({ sql }) => skeleton(sql) === key.skeleton)
@@ -45,16 +44,19 @@ function needsOwnStatement(match: KnownMatch, key: DifferenceKey): boolean {
 }
 
 /** Whether the entry's case has every setting and every form of ALTER among these statements without effect. */
-export function showsIgnored({ case: { plan } }: KnownCase, ignored: readonly string[]): boolean {
+export function showsIgnored(
+  { known, case: { plan } }: KnownCase,
+  ignored: readonly string[],
+): boolean {
   const own = statementsOf(plan).flatMap(({ sql }) => nameForm(sql) ?? [])
   // The search path is set before every case.
-  const shown = own.length > 0 ? own : [SEARCH_PATH]
+  const shown = [...(own.length > 0 ? own : [SEARCH_PATH]), ...(known.match.alike ?? [])]
   return ignored.flatMap((sql) => nameForm(sql) ?? []).every((form) => shown.includes(form))
 }
 
 const SEARCH_PATH = 'search_path'
 
-function nameForm(sql: string): string | undefined {
+export function nameForm(sql: string): string | undefined {
   const kind = statementKind(sql)
   if (kind.startsWith('ALTER'))
     return skeleton(sql)
@@ -64,15 +66,4 @@ function nameForm(sql: string): string | undefined {
   if (!/^(?:SET|RESET|PRAGMA)$/.test(kind)) return undefined
   if (changesSearchPath(sql)) return SEARCH_PATH
   return normalizeIdentifier(readSetting(significantTokens(sql)).name?.text)
-}
-
-const HASH_DIGITS = 12
-
-/** Computes `KnownMatch.exact`. The text of a final state names its node, so it is left out. */
-export function hashExactCase(
-  plan: Plan,
-  { stepIndex, subject }: { readonly stepIndex?: number; readonly subject: string },
-): string {
-  const texts = statementsOf(plan).map(({ sql }) => significantTokens(sql).map(({ text }) => text))
-  return shortHash(JSON.stringify([texts, stepIndex === undefined || subject]), HASH_DIGITS)
 }

@@ -1,7 +1,7 @@
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import type { KnownMatch } from '../../../core/known.js'
-import { type DifferenceKey, isSystematicMismatch } from '../../group/identity/difference-key.js'
-import { generalizeSymptom } from '../../group/identity/general-symptoms.js'
+import { generalizeSymptom } from '../../key/general-symptoms.js'
+import { type DifferenceKey, isSystematicMismatch } from '../../key/key.js'
 
 /**
  * Builds a match for a systematic mismatch, which the endpoint produces for any statement: errors

@@ -13,7 +13,7 @@ import { isUnanswered } from '../../../execute/both-sides/unanswered.js'
 import { isAbsent } from '../../../targets/absent.js'
 import { RESERVES } from '../../confirm/budget.js'
 import type { Investigation, ReferenceVariant } from '../../confirm/investigation.js'
-import type { FoundMismatch } from '../../group/identity/signature.js'
+import type { FoundMismatch } from '../../key/culprit.js'
 import { diagnoseMismatch } from './diagnosis.js'
 import { missesLastWrite } from './missed-write.js'
 import {

@@ -8,8 +8,8 @@ import { isAbsent } from '../../../targets/absent.js'
 import type { Investigation } from '../../confirm/investigation.js'
 import type { CaseDifference } from '../../group/case-difference.js'
 import { listCaseDifferences } from '../../group/differences.js'
-import { type DifferenceKey, isReportingDifference } from '../../group/identity/difference-key.js'
-import type { FoundMismatch } from '../../group/identity/signature.js'
+import type { FoundMismatch } from '../../key/culprit.js'
+import { type DifferenceKey, isReportingDifference } from '../../key/key.js'
 import {
   type Hypothesis,
   simulateCommitOnClose,

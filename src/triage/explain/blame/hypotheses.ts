@@ -15,7 +15,7 @@ import type { ExecutionObserver } from '../../../execute/execute.js'
 import { changesSearchPath } from '../../../sql/setting.js'
 import { isDml, isSelectOrDml } from '../../../sql/statement-classes.js'
 import { statementKind } from '../../../sql/statement-kind.js'
-import type { FoundMismatch } from '../../group/identity/signature.js'
+import type { FoundMismatch } from '../../key/culprit.js'
 import { buildNoOpStep } from './server-bugs.js'
 
 /** A bug that the subject may have, with a plan that simulates it on the reference. */

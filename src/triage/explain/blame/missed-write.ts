@@ -3,7 +3,7 @@ import { isDataMismatch } from '../../../core/severity.js'
 import { changesSchema, mayChangeRows } from '../../../sql/statement-classes.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { isAbsent } from '../../../targets/absent.js'
-import type { FoundMismatch } from '../../group/identity/signature.js'
+import type { FoundMismatch } from '../../key/culprit.js'
 import { isHypothesisConfirmed, type SimulationContext } from './diagnosis.js'
 import { replaceWithNoOps } from './hypotheses.js'
 

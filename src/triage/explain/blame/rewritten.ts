@@ -4,7 +4,7 @@ import { findPlaceholders } from '../../../sql/placeholders.js'
 import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { isAbsent } from '../../../targets/absent.js'
-import type { FoundMismatch } from '../../group/identity/signature.js'
+import type { FoundMismatch } from '../../key/culprit.js'
 import { isHypothesisConfirmed, type SimulationContext } from './diagnosis.js'
 import { runProbeForValues } from './server-bugs.js'
 

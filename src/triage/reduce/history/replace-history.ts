@@ -12,13 +12,7 @@ import { usesSecrets } from '../../../execute/secret-rows.js'
 import { readTarget } from '../../../sql/statement-target.js'
 import { isAbsent } from '../../../targets/absent.js'
 import type { ShrinkOptions } from '../../confirm/investigation.js'
-import {
-  buildMismatchSignature,
-  type FoundMismatch,
-  findNewFailures,
-  findReproducedMismatch,
-  getCulpritSql,
-} from '../../group/identity/signature.js'
+import { type FoundMismatch, getCulpritSql } from '../../key/culprit.js'
 import { createCandidateRunner, type MismatchTrial } from '../candidates.js'
 import type { Reduction } from '../plans/reduce.js'
 import { Search, type StillFails } from '../plans/search.js'
@@ -27,6 +21,7 @@ import { generateStateSlices } from '../plans/state-slice.js'
 import { guessStepsOfRow } from '../plans/steps.js'
 import { getStepSql } from '../plans/transactions.js'
 import { buildReduceOptions, type ShrinkTask } from '../shrink.js'
+import { buildMismatchSignature, findNewFailures, findReproducedMismatch } from '../signature.js'
 import { generateLineageSlices } from './lineage.js'
 import { removeKinds } from './remove-kinds.js'
 import { replaceParts, WRITES_MIN } from './replace-parts.js'

@@ -7,7 +7,7 @@ import { runCorpusCheckCommand } from '../../../../src/cli/handlers/corpus/corpu
 import { runKnownCheckCommand } from '../../../../src/cli/handlers/known/known-check.js'
 import { runReduceCommand } from '../../../../src/cli/handlers/reduce/reduce.js'
 import { runReplayCommand } from '../../../../src/cli/handlers/replay/replay.js'
-import { addKnownDifference } from '../../../../src/commands/known/known-add.js'
+import { addKnownDifferences } from '../../../../src/commands/known/known-add.js'
 import { printedBy } from '../../../promises/stored.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-flaky-'))
@@ -56,7 +56,7 @@ test('a flaky known difference is not reported as stale while the bug remains', 
 }, async () => {
   const known = { ...flags, known: join(folder, 'known'), issue: 'URL', reason: '...' }
   const added = await printedBy(() =>
-    addKnownDifference(caseWith('accepted', '-- @repeat 500'), known),
+    addKnownDifferences([caseWith('accepted', '-- @repeat 500')], known),
   )
   expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('are placeholders')])
   const { stdout } = await printedBy(() => runKnownCheckCommand(known))

@@ -10,7 +10,7 @@ import type { Sides } from '../../../../src/execute/both-sides/trial-settings.js
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { investigateMismatch } from '../../../../src/triage/confirm/investigate.js'
 import type { Investigation, ShrinkOptions } from '../../../../src/triage/confirm/investigation.js'
-import type { FoundMismatch } from '../../../../src/triage/group/identity/signature.js'
+import type { FoundMismatch } from '../../../../src/triage/key/culprit.js'
 import { replaceHistory } from '../../../../src/triage/reduce/history/replace-history.js'
 import type { CandidateResult } from '../../../../src/triage/reduce/plans/search.js'
 import { mistakenTarget } from '../../../unit/runner/lying-target.js'

@@ -5,7 +5,7 @@ import { escapeInvisible } from '../../../../report/visible.js'
 import { ANSWER, formatCheckId, parseStepIndex, SNAPSHOT } from '../check-result.js'
 import type { Expectation, Expectations } from '../expectation.js'
 
-export const EXPECTATIONS_FORMAT = 5
+const EXPECTATIONS_FORMAT = 6
 const HEADER = `goldeneye expectations ${EXPECTATIONS_FORMAT}`
 /** The last line. Without it, a truncated file would silently drop checks. */
 const FOOTER = 'end'
@@ -13,7 +13,7 @@ const SQL_LENGTH_MAX = 100
 /** Maximum total size of the expanded ranges in one file. */
 const NUMBERS_MAX = 5_000_000
 
-const { compare: compareNames } = new Intl.Collator('en', { numeric: true })
+export const { compare: compareNames } = new Intl.Collator('en', { numeric: true })
 
 /** Prints a sorted section for each step: one line for the passing checks, and one for each other check. */
 export function printExpectations(expectations: Expectations, plan: Plan): string {
@@ -52,7 +52,7 @@ function printComment(text: string | undefined): string {
   return text ? ` # ${escapeInvisible(text.replaceAll(/\s+/g, ' ').trim())}` : ''
 }
 
-function printFailure({
+export function printFailure({
   status,
   name,
   positions,
@@ -113,10 +113,10 @@ export function readFormat(text: string): number {
 }
 
 /** Throws UsageError with the file and line. */
-export function parseExpectations(text: string, file: string): Expectations {
+export function parseExpectations(text: string, file: string, firstLine = 1): Expectations {
   const expectations = new Map<string, Expectation>()
   const lines = text.trimEnd().split('\n')
-  let [lineNumber, section, numberCount] = [1, '', 0]
+  let [lineNumber, section, numberCount] = [firstLine, '', 0]
   const reject = (problem: string): never => {
     const hint = 'restore the file from version control, or record it again with check --update'
     throw new UsageError(`${file}:${lineNumber}: ${problem}`, hint)
@@ -146,10 +146,22 @@ export function parseExpectations(text: string, file: string): Expectations {
       expectations.set(id, { section, ...check })
     }
   }
-  lineNumber = lines.length
+  lineNumber += Number(lines.length > 1)
   if (lines.at(-1)?.trim() !== FOOTER)
     reject(`the file is truncated: expected "${FOOTER}" as the last line`)
   return expectations
+}
+
+/** Parses a failure line that stands outside of its section. Throws UsageError. */
+export function parseFailure(
+  line: string,
+  sections: readonly string[],
+  file: string,
+  lineNumber: number,
+): readonly Expectation[] {
+  const parse = (section: string) =>
+    parseExpectations([HEADER, `[${section}]`, line, FOOTER].join('\n'), file, lineNumber - 1)
+  return sections.flatMap((section) => [...parse(section).values()])
 }
 
 /** A list may be empty, such as the wrong columns of a table that differs only in excused ones. */

@@ -12,12 +12,7 @@ import { migrateExpectations } from '../../../../stored/suite-expectations.js'
 import type { Expectations, Recording } from '../expectation.js'
 import type { MaskedFailures } from '../masked-failures.js'
 import type { CheckContext } from '../run-checks.js'
-import {
-  EXPECTATIONS_FORMAT,
-  parseExpectations,
-  printExpectations,
-  readFormat,
-} from './expectation-file.js'
+import { parseExpectations, printExpectations, readFormat } from './expectation-file.js'
 import {
   isSameRecording,
   type Manifest,
@@ -25,6 +20,13 @@ import {
   readManifest,
   type SuiteSettings,
 } from './manifest.js'
+import {
+  addSharedFailures,
+  parseSharedFailures,
+  SHARED_FAILURES,
+  type SharedFailures,
+  splitSharedFailures,
+} from './shared-failures.js'
 import { replaceSuiteFiles } from './suite-lock.js'
 
 export interface SuiteCase {
@@ -69,6 +71,9 @@ const EXPECTED_SUFFIX = '.expected'
 const MASKED_SUFFIX = '.masked'
 const HASH_LENGTH = 12
 
+/** The first format with all of today's checks, and the first whose common failures are in a file of their own. */
+const FORMATS = { current: 5, shared: 6 }
+
 /** String literals contain carriage returns, so git must not convert line endings. */
 const GIT_ATTRIBUTES = `*${CASE_SUFFIX} -text linguist-generated\n`
 
@@ -112,17 +117,34 @@ export function readExpectations(
   checksMin = 0,
 ): Recording {
   const file = join(folder, name + EXPECTED_SUFFIX)
-  const text = readSuiteFile(file)
-  const expectations = parseExpectations(text, file)
+  const { expectations, format } = readChecks(folder, name + EXPECTED_SUFFIX)
   if (expectations.size < checksMin)
     throw new UsageError(
       `${file} is incomplete: expected ${checksMin} checks, got ${expectations.size}`,
       RESTORE,
     )
-  const format = readFormat(text)
-  return format < EXPECTATIONS_FORMAT
+  return format < FORMATS.current
     ? { expectations: migrateExpectations(expectations, format, plan), isOutdated: true }
     : { expectations }
+}
+
+function readChecks(folder: string, name: string) {
+  const file = join(folder, name)
+  const text = readSuiteFile(file)
+  const own = parseExpectations(text, file)
+  const format = readFormat(text)
+  const shared = format < FORMATS.shared ? [] : readSharedFailures(folder).get(name)
+  return { expectations: addSharedFailures(own, shared), format }
+}
+
+/** Every case of a suite reads the same file. */
+let lastShared: { readonly text: string; readonly failures: SharedFailures } | undefined
+
+function readSharedFailures(folder: string): SharedFailures {
+  const file = join(folder, SHARED_FAILURES)
+  const text = readSuiteFile(file)
+  if (lastShared?.text !== text) lastShared = { text, failures: parseSharedFailures(text, file) }
+  return lastShared.failures
 }
 
 /** Reads all that was recorded for a case. Throws UsageError. */
@@ -133,9 +155,11 @@ export function readRecording(
 ): Recording & Pick<RecordedCase, 'masked' | 'timedRuns'> {
   const { name } = one
   const { checks, timedRuns, maskingSteps: steps } = cases[name] ?? {}
-  const file = join(folder, name + MASKED_SUFFIX)
+  const masked = name + MASKED_SUFFIX
   // Without the file, every failure behind a fix is a regression.
-  const expectations = existsSync(file) ? parseExpectations(readSuiteFile(file), file) : new Map()
+  const expectations = existsSync(join(folder, masked))
+    ? readChecks(folder, masked).expectations
+    : new Map()
   return {
     ...readExpectations(folder, one, checks),
     masked: steps && { steps, expectations },
@@ -171,15 +195,23 @@ export function writeSuite(
   { settings, cases, profileText, kept }: Suite,
   previous?: Manifest,
 ): void {
-  const files = new Map([['.gitattributes', GIT_ATTRIBUTES]])
+  const shared = splitSharedFailures(
+    listCheckFiles(cases),
+    readKeptFailures(folder, { cases, kept }),
+  )
+  const files = new Map([
+    ['.gitattributes', GIT_ATTRIBUTES],
+    [SHARED_FAILURES, shared.text],
+  ])
   const entries: Manifest['cases'] = { ...kept }
   for (const one of cases) {
     const { name, id, plan, repeat, source, slowSteps, expectations, masked, timedRuns } = one
     const text = printVerifiedCase({ header: { repeat }, plan })
     files.set(name + CASE_SUFFIX, text)
-    files.set(name + EXPECTED_SUFFIX, printExpectations(expectations, plan))
-    if (masked?.expectations.size)
-      files.set(name + MASKED_SUFFIX, printExpectations(masked.expectations, plan))
+    for (const file of [name + EXPECTED_SUFFIX, name + MASKED_SUFFIX]) {
+      const checks = shared.own.get(file)
+      if (checks) files.set(file, printExpectations(checks, plan))
+    }
     entries[name] = {
       workload: id.workload,
       index: id.index,
@@ -203,6 +235,26 @@ export function writeSuite(
     .flatMap((name) => [CASE_SUFFIX, EXPECTED_SUFFIX, MASKED_SUFFIX].map((suffix) => name + suffix))
     .filter((file) => !files.has(file))
   replaceSuiteFiles(folder, files, removed)
+}
+
+function listCheckFiles(cases: readonly RecordedCase[]): ReadonlyMap<string, Expectations> {
+  const files = new Map<string, Expectations>()
+  for (const { name, expectations, masked } of cases) {
+    files.set(name + EXPECTED_SUFFIX, expectations)
+    if (masked?.expectations.size) files.set(name + MASKED_SUFFIX, masked.expectations)
+  }
+  return files
+}
+
+function readKeptFailures(
+  folder: string,
+  { cases, kept = {} }: Pick<Suite, 'cases' | 'kept'>,
+): SharedFailures {
+  const names = new Set(Object.keys(kept)).difference(new Set(cases.map(({ name }) => name)))
+  if (names.size === 0 || !existsSync(join(folder, SHARED_FAILURES))) return new Map()
+  return new Map(
+    [...readSharedFailures(folder)].filter(([file]) => names.has(file.replace(/\.\w+$/, ''))),
+  )
 }
 
 function hasText(file: string, text: string): boolean {

@@ -19,7 +19,7 @@ const TEXT = printExpectations(recordExpectations([results]), trial.evidence.pla
 
 test('the format is stable', () => {
   expect(TEXT).toMatchInlineSnapshot(`
-    "goldeneye expectations 5
+    "goldeneye expectations 6
     [step 1] # FROM t
     pass columns format:1-2 name:1-2 no-crash no-hang outcome protocol row-count rows:except-2 status succeeds tag type:1-2 value:1
     fail value:2 at=1 got=26a6ce94 as=wrong-value/another-number # Wrong INTEGER value: expected 2, got 3
@@ -55,7 +55,7 @@ test.each([
   [TEXT.replace('fail', '<<<<<<< HEAD\nfail'), 'f:4: expected a [section]'],
   [TEXT.replace('at=1', 'at=1-99999999999'), 'is not a valid range'],
   [TEXT.replace('fail value:2', 'fail tag'), 'listed twice'],
-  ['', 'f:1: expected "goldeneye expectations 5"'],
+  ['', 'f:1: expected "goldeneye expectations 6"'],
 ])('a damaged file is rejected (%#)', (text, message) => {
   expect(() => parseExpectations(text, 'f')).toThrow(message)
 })

@@ -5,7 +5,7 @@ import {
   isMismatchCode,
   type MismatchCode,
   type MismatchFacts,
-} from '../../../core/mismatch-code.js'
+} from '../../core/mismatch-code.js'
 
 const stateText = ({ variant, name, nodes = [] }: MismatchFacts): string =>
   `${[variant, name].filter((part) => part !== undefined).join(':')} differs between ${nodes.join(' and ')}`

@@ -1,6 +1,6 @@
-import { isUnreadableChange, type SymptomFacts } from '../../../core/symptom.js'
-import { printReplacement, printWrongOutcome } from '../../../core/symptom-text.js'
-import type { MismatchKind } from '../../../core/verdict.js'
+import { isUnreadableChange, type SymptomFacts } from '../../core/symptom.js'
+import { printReplacement, printWrongOutcome } from '../../core/symptom-text.js'
+import type { MismatchKind } from '../../core/verdict.js'
 
 interface KeyedSymptom {
   readonly kind: MismatchKind
@@ -41,13 +41,13 @@ export function treatUnreadAsRows({ outcomes }: SymptomFacts): string | undefine
 }
 
 /** Returns the part of a symptom that stays when its statement is replaced by a simpler one. Undefined if all of it does. */
-export function simplifySymptom(symptom: SymptomFacts, kind: MismatchKind): string | undefined {
+export function simplifySymptom(symptom: SymptomFacts): string | undefined {
   const { change, replacement, outcomes } = symptom
   // A nested value is lost or unreadable if any of its parts is.
   if (isUnreadableChange(change)) return 'unreadable'
   if (replacement?.actual === 'NULL' || (change?.code === 'replaced' && change.actual === 'null'))
     return 'NULL'
-  if (kind === 'hang' && outcomes?.expected === 'done')
+  if (outcomes?.expected === 'done' && /^(?:error|unknown) /.test(outcomes.actual))
     return printWrongOutcome({ ...outcomes, expected: 'rows' })
   return treatUnreadAsRows(symptom)
 }

@@ -1,13 +1,13 @@
-import { findDifferingCells } from '../../../compare/rows/differing-cells.js'
-import { isSameCommandTag } from '../../../compare/tags.js'
-import type { Evidence } from '../../../core/history.js'
-import type { Outcome } from '../../../core/outcome.js'
-import type { Profile } from '../../../core/profile.js'
-import type { Mismatch, Oracle } from '../../../core/verdict.js'
-import { splitStatements } from '../../../sql/split.js'
-import { buildDifferencePattern } from './difference-pattern.js'
-import type { FindingFacts } from './fingerprint.js'
-import { getCulpritSql, moveToBlamedStep } from './signature.js'
+import { findDifferingCells } from '../../compare/rows/differing-cells.js'
+import { isSameCommandTag } from '../../compare/tags.js'
+import type { Evidence } from '../../core/history.js'
+import type { Outcome } from '../../core/outcome.js'
+import type { Profile } from '../../core/profile.js'
+import type { Mismatch, Oracle } from '../../core/verdict.js'
+import { splitStatements } from '../../sql/split.js'
+import { getCulpritSql, moveToBlamedStep } from './culprit.js'
+import type { FindingFacts } from './id.js'
+import { buildDifferencePattern } from './symptom.js'
 
 /**
  * Collects the facts from which a finding's id is computed. `types` comes from the subject's

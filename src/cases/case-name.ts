@@ -1,10 +1,10 @@
-import type { Case } from '../../../core/case.js'
-import { findBlamedStatement } from '../../../core/liveness-check.js'
-import { type Plan, statementAt, statementsOf } from '../../../core/plan.js'
-import type { Statement } from '../../../core/statement.js'
-import { listDdl } from '../../../sql/ddl/read-ddl.js'
-import { skeleton } from '../../../sql/skeleton.js'
-import { statementKind } from '../../../sql/statement-kind.js'
+import type { Case } from '../core/case.js'
+import { findBlamedStatement } from '../core/liveness-check.js'
+import { type Plan, statementAt, statementsOf } from '../core/plan.js'
+import type { Statement } from '../core/statement.js'
+import { listDdl } from '../sql/ddl/read-ddl.js'
+import { skeleton } from '../sql/skeleton.js'
+import { statementKind } from '../sql/statement-kind.js'
 
 const SLUG_LENGTH_MAX = 60
 const FUNCTIONS_MAX = 2

@@ -1,32 +1,36 @@
-import { isOutage, listKindsInFlight } from '../../../compare/outage.js'
-import { formatStoredSides } from '../../../compare/state-mismatch.js'
-import type { Evidence } from '../../../core/history.js'
-import type { LossExtent, RequestFailure } from '../../../core/known.js'
-import type { DataEffect } from '../../../core/mismatch-code.js'
-import { type Plan, statementsOf } from '../../../core/plan.js'
-import type { Profile } from '../../../core/profile.js'
-import { isUnreadableChange, type Symptom } from '../../../core/symptom.js'
-import { printReplacement, SYMPTOMS } from '../../../core/symptom-text.js'
-import { formatOf, type ValueFormat } from '../../../core/value-format.js'
-import type { Mismatch, MismatchKind } from '../../../core/verdict.js'
-import { skeleton } from '../../../sql/skeleton.js'
-import { findEarlierWrites } from '../../excuse/known/earlier-writes.js'
-import { findEdge } from '../../excuse/known/edge-value.js'
+import { isOutage, listKindsInFlight } from '../../compare/outage.js'
+import { formatStoredSides } from '../../compare/state-mismatch.js'
+import type { Evidence } from '../../core/history.js'
+import type { LossExtent, RequestFailure } from '../../core/known.js'
+import type { DataEffect } from '../../core/mismatch-code.js'
+import { type Plan, statementsOf } from '../../core/plan.js'
+import type { Profile } from '../../core/profile.js'
+import { FAULTS, isUnreadableChange, type Symptom } from '../../core/symptom.js'
+import { printReplacement, SYMPTOMS } from '../../core/symptom-text.js'
+import { formatOf, type ValueFormat } from '../../core/value-format.js'
+import type { Mismatch, MismatchKind } from '../../core/verdict.js'
+import { skeleton } from '../../sql/skeleton.js'
+import { usesOf } from '../../sql/uses.js'
+import { findEarlierWrites } from '../excuse/known/earlier-writes.js'
 import { describeVersionChange, findNewError } from './change-text.js'
+import { type FoundMismatch, findLossExtent, getCulpritSql, moveToBlamedStep } from './culprit.js'
+import { findEdge } from './edge-value.js'
+import { generalizeSymptom, treatUnreadAsRows } from './general-symptoms.js'
+import { listInvolvedTypes } from './id.js'
+import { findRequestFailure } from './request.js'
 import {
   buildDifferencePattern,
   type DifferencePattern,
   formatDifferencePattern,
   toSymptom,
-} from './difference-pattern.js'
-import { listInvolvedTypes } from './fingerprint.js'
-import { generalizeSymptom, treatUnreadAsRows } from './general-symptoms.js'
-import { findRequestFailure } from './request-failure.js'
-import { findLossExtent, getCulpritSql, moveToBlamedStep } from './signature.js'
-import { usesOf } from './uses.js'
+} from './symptom.js'
+import { type KeyTraits, readTraits } from './traits.js'
 
-/** The properties of a mismatch that a known difference can match. */
-export interface DifferenceKey {
+/**
+ * What identifies a mismatch. It has three projections: exact.ts for excuses, needs.ts for the cause, and
+ * report/display-group.ts for the group. A key that is read from a log has no traits.
+ */
+export interface DifferenceKey extends Partial<KeyTraits> {
   readonly oracle: string
   readonly kind: MismatchKind
   /** The skeleton of the mismatching statement, or of all statements for an end-state mismatch. */
@@ -64,6 +68,8 @@ export interface DifferenceKey {
   readonly suspects?: string
   /** For wrong rows at a statement, the forms of the earlier writes that may have caused them. */
   readonly writes?: readonly string[]
+  /** For a final state, the object that differs and the combination that owns its rows. */
+  readonly part?: string
   readonly lost?: LossExtent
   readonly request?: RequestFailure
   /** For an outage, the kinds of statement that were in flight. */
@@ -76,13 +82,10 @@ export function buildDifferenceKey(
   oracle: string,
   mismatch: Mismatch,
   { evidence, types }: { readonly evidence: Evidence; readonly types: Profile['types'] },
-): DifferenceKey {
+): DifferenceKey & KeyTraits {
   const { plan } = evidence
-  const pattern = addTypeParameters(
-    buildDifferencePattern(evidence, mismatch, types),
-    mismatch,
-    evidence,
-  )
+  const bare = buildDifferencePattern(evidence, mismatch, types)
+  const pattern = addTypeParameters(bare, mismatch, evidence)
   const { limit, fault } = pattern
   const shows = formatDifferencePattern(pattern)
   const symptom = { ...toSymptom(pattern), newError: findNewError(mismatch, evidence) }
@@ -96,16 +99,23 @@ export function buildDifferenceKey(
   const isOfAny = isSystematicMismatch({ kind: mismatch.mismatch, shows, symptom })
   const format = isOfAny ? undefined : formatOf(plan.steps[blamed.stepIndex ?? -1])
   const lost = findLossExtent(mismatch, evidence)
+  const form = {
+    skeleton: skeleton(text),
+    types:
+      mismatch.stepIndex === undefined ? [] : listInvolvedTypes({ mismatch: blamed, evidence }),
+    uses: usesOf(
+      mismatch.stepIndex === undefined ? formatStoredSides(mismatch, evidence).join('\n') : text,
+    ),
+  }
   const request = findRequestFailure(mismatch, evidence)
   const { concurrent } = evidence
   return {
     oracle,
     kind: mismatch.mismatch,
-    skeleton: skeleton(text),
-    types:
-      mismatch.stepIndex === undefined ? [] : listInvolvedTypes({ mismatch: blamed, evidence }),
+    ...form,
     symptom,
     shows,
+    ...readTraits(mismatch, evidence, bare),
     ...(isOnlyKnownByCode(mismatch) && { code: mismatch.code }),
     ...(limit !== undefined && { limit }),
     ...(fault !== undefined && { fault }),
@@ -120,10 +130,15 @@ export function buildDifferenceKey(
     ...findEarlierWrites(mismatch, evidence),
     ...findEdge(mismatch, evidence, types),
     missing: findMissingObject(mismatch, evidence),
-    ...(mismatch.stepIndex === undefined
-      ? { uses: usesOf(formatStoredSides(mismatch, evidence).join('\n')) }
-      : { change: describeVersionChange(mismatch, evidence), uses: usesOf(text) }),
+    ...(mismatch.stepIndex !== undefined && { change: describeVersionChange(mismatch, evidence) }),
   }
+}
+
+export function buildKeyOf(
+  { trial, oracle, mismatch }: FoundMismatch,
+  { types }: Pick<Profile, 'types'>,
+): DifferenceKey & KeyTraits {
+  return buildDifferenceKey(oracle.name, mismatch, { evidence: trial.evidence, types })
 }
 
 /** Omits the clock, which every group of clients has. */
@@ -211,4 +226,12 @@ export function isReportingDifference(key: DifferenceKey): boolean {
 /** Returns a key for a difference's symptom, independent of its statement and oracle. */
 export function buildBaseSymptomKey({ kind, shows, symptom }: DifferenceKey): string {
   return JSON.stringify([kind, symptom.omitted ?? treatUnreadAsRows(symptom) ?? shows])
+}
+
+/** Identifies how two results differ, whatever the statement. Unexpected errors also differ by their message. */
+export function buildSymptomKey(key: DifferenceKey): string {
+  const message = key.kind === 'outcome' && !isSystematicMismatch(key) ? key.change : undefined
+  // Other values of `fault` are shapes of the wrong text, which vary with the value.
+  const fault = Object.values(FAULTS).find((one) => one === key.fault)
+  return JSON.stringify([buildBaseSymptomKey(key), key.limit, message, fault])
 }

@@ -1,8 +1,8 @@
-import { findWrongCell } from '../../../compare/rows/differing-cells.js'
-import type { Evidence } from '../../../core/history.js'
-import type { Cell } from '../../../core/outcome.js'
-import type { Profile } from '../../../core/profile.js'
-import type { Mismatch } from '../../../core/verdict.js'
+import { findWrongCell } from '../../compare/rows/differing-cells.js'
+import type { Evidence } from '../../core/history.js'
+import type { Cell } from '../../core/outcome.js'
+import type { Profile } from '../../core/profile.js'
+import type { Mismatch } from '../../core/verdict.js'
 
 /** Classes of values that servers often handle separately. Known differences store these names in `edge=`. */
 const EDGES: readonly (readonly [name: string, pattern: RegExp])[] = [

@@ -1,6 +1,6 @@
-import { clip } from '../../../core/clip.js'
-import type { Evidence } from '../../../core/history.js'
-import type { Mismatch } from '../../../core/verdict.js'
+import { clip } from '../../core/clip.js'
+import type { Evidence } from '../../core/history.js'
+import type { Mismatch } from '../../core/verdict.js'
 
 const MESSAGE_SHOWN_MAX = 120
 

@@ -1,23 +1,23 @@
-import { listStepIdentifiers } from '../../../compare/affected-objects.js'
-import { volatileCall } from '../../../compare/determined/volatile.js'
-import type { DataEffect } from '../../../core/mismatch-code.js'
-import type { Plan, Step } from '../../../core/plan.js'
-import { listStepEffects } from '../../../sql/dependence.js'
-import { splitStatements } from '../../../sql/split.js'
+import { listStepIdentifiers } from '../../compare/affected-objects.js'
+import { volatileCall } from '../../compare/determined/volatile.js'
+import type { DataEffect } from '../../core/mismatch-code.js'
+import type { Plan, Step } from '../../core/plan.js'
+import { listStepEffects } from '../../sql/dependence.js'
+import { splitStatements } from '../../sql/split.js'
 import {
   controlsTransaction,
   isRead,
   listStatementKinds,
   statementKind,
-} from '../../../sql/statement-kind.js'
-import { readTarget } from '../../../sql/statement-target.js'
-import { tokenizeWithDepth } from '../../../sql/token-depth.js'
+} from '../../sql/statement-kind.js'
+import { readTarget } from '../../sql/statement-target.js'
+import { tokenizeWithDepth } from '../../sql/token-depth.js'
 import {
   collectCaseFeatures,
   listDistinctiveFeatures,
   listNonTypeFeatures,
   MULTI_STATEMENT,
-} from './case-features.js'
+} from '../key/case-features.js'
 
 /**
  * Recognizes writes that resemble the wrong write of a reduced case: the same statement kind and

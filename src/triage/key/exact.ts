@@ -1,10 +1,15 @@
-import { formatStoredSides } from '../../../compare/state-mismatch.js'
-import type { Evidence, StepRecord } from '../../../core/history.js'
-import { LOCATION } from '../../../core/mismatch-location.js'
-import { type Outcome, showViolation } from '../../../core/outcome.js'
-import type { Plan } from '../../../core/plan.js'
-import { shortHash } from '../../../core/short-hash.js'
-import type { Mismatch } from '../../../core/verdict.js'
+/** The exact projection of a key: hashes that change with anything that the server did. recurrence.ts compares two executions. */
+
+import { formatStoredSides } from '../../compare/state-mismatch.js'
+import type { Evidence, StepRecord } from '../../core/history.js'
+import { LOCATION } from '../../core/mismatch-location.js'
+import { type Outcome, showViolation } from '../../core/outcome.js'
+import type { Plan } from '../../core/plan.js'
+import { statementsOf } from '../../core/plan.js'
+import { shortHash } from '../../core/short-hash.js'
+import type { Mismatch } from '../../core/verdict.js'
+import { significantTokens } from '../../sql/lexer.js'
+import type { DifferenceKey } from './key.js'
 import { buildMessageTemplate } from './message-template.js'
 import { formatStoredSummary } from './stored-sentences.js'
 
@@ -78,4 +83,42 @@ function isMisplacedMessage(shown: Outcome, read: Outcome | undefined): boolean 
 
 function hashParts(parts: readonly unknown[]): string {
   return shortHash(JSON.stringify(parts), DIGITS)
+}
+
+/** Computes `KnownMatch.exact`. The text of a final state names its node, so it is left out. */
+export function hashExactCase(
+  plan: Plan,
+  { stepIndex, subject }: { readonly stepIndex?: number; readonly subject: string },
+): string {
+  const texts = statementsOf(plan).map(({ sql }) => significantTokens(sql).map(({ text }) => text))
+  return shortHash(JSON.stringify([texts, stepIndex === undefined || subject]), DIGITS)
+}
+
+const STATEMENT_PARTS = [
+  ...([
+    'oracle',
+    'kind',
+    'skeleton',
+    'types',
+    'shows',
+    'code',
+    'format',
+    'limit',
+    'missing',
+  ] as const),
+  ...([
+    'edge',
+    'effect',
+    'lost',
+    'running',
+    'programs',
+    'writes',
+    'operations',
+    'suspects',
+  ] as const),
+]
+
+/** Equal for mismatches that differ only in their names and values. */
+export function printKey(key: DifferenceKey): string {
+  return JSON.stringify([key.symptom, ...STATEMENT_PARTS.map((part) => key[part])])
 }

@@ -1,25 +1,16 @@
-import { volatileCall } from '../../../compare/determined/volatile.js'
-import type { Evidence } from '../../../core/history.js'
-import type { DataEffect } from '../../../core/mismatch-code.js'
-import { LOCATION } from '../../../core/mismatch-location.js'
-import { showViolation } from '../../../core/outcome.js'
-import { statementAt, statementsOf } from '../../../core/plan.js'
-import { shortHash } from '../../../core/short-hash.js'
-import {
-  type Mismatch,
-  type MismatchKind,
-  NODE_ORACLE,
-  STATE_ORACLE,
-} from '../../../core/verdict.js'
-import { skeleton } from '../../../sql/skeleton.js'
-import {
-  controlsTransaction,
-  listStatementKinds,
-  statementKind,
-} from '../../../sql/statement-kind.js'
-import { type DifferencePattern, describeOutcomeKind } from './difference-pattern.js'
+import { volatileCall } from '../../compare/determined/volatile.js'
+import type { Evidence } from '../../core/history.js'
+import type { DataEffect } from '../../core/mismatch-code.js'
+import { LOCATION } from '../../core/mismatch-location.js'
+import { showViolation } from '../../core/outcome.js'
+import { statementAt, statementsOf } from '../../core/plan.js'
+import { shortHash } from '../../core/short-hash.js'
+import { type Mismatch, type MismatchKind, NODE_ORACLE, STATE_ORACLE } from '../../core/verdict.js'
+import { skeleton } from '../../sql/skeleton.js'
+import { controlsTransaction, listStatementKinds, statementKind } from '../../sql/statement-kind.js'
+import { describeLastWrite } from '../group/write-kind.js'
 import { listPreconditions, listProtocolModes } from './preconditions.js'
-import { describeLastWrite } from './write-kind.js'
+import { type DifferencePattern, describeOutcomeKind } from './symptom.js'
 
 /** Increment this whenever a change would give an existing finding a different id. */
 const FINGERPRINT_VERSION = 2

@@ -1,17 +1,17 @@
-import type { DifferingCell } from '../../../core/mismatch-location.js'
-import { FAULTS } from '../../../core/symptom.js'
-import { printValueChange, SYMPTOMS } from '../../../core/symptom-text.js'
-import { formatCanonicalStruct, listText } from '../../../values/canonical.js'
+import type { DifferingCell } from '../../core/mismatch-location.js'
+import { FAULTS } from '../../core/symptom.js'
+import { printValueChange, SYMPTOMS } from '../../core/symptom-text.js'
+import { formatCanonicalStruct, listText } from '../../values/canonical.js'
 import {
   CANONICAL_FOLD,
   type CanonicalValueFold,
   foldCanonical,
-} from '../../../values/canonical-tree.js'
-import { classifyValueDifference } from '../../../values/compare/value-difference.js'
-import { readMarkedText } from '../../../values/postgres/column-reader.js'
-import { getTextReader } from '../../../values/postgres/from-pg-text.js'
-import { type DuckType, parseDuckType } from '../../../values/types/duck-type.js'
-import { isTextual } from '../../../values/types/opaque-types.js'
+} from '../../values/canonical-tree.js'
+import { classifyValueDifference } from '../../values/compare/value-difference.js'
+import { readMarkedText } from '../../values/postgres/column-reader.js'
+import { getTextReader } from '../../values/postgres/from-pg-text.js'
+import { type DuckType, parseDuckType } from '../../values/types/duck-type.js'
+import { isTextual } from '../../values/types/opaque-types.js'
 
 const NUMBER = /[-+]?\d+(?:\.\d+)?/g
 

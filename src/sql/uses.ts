@@ -1,6 +1,6 @@
-import { memoizeByText } from '../../../sql/cached-by-text.js'
-import { isKeyword } from '../../../sql/keywords.js'
-import { significantTokens, type Token } from '../../../sql/lexer.js'
+import { memoizeByText } from './cached-by-text.js'
+import { isKeyword } from './keywords.js'
+import { significantTokens, type Token } from './lexer.js'
 
 /** Too common to explain why a statement's values change. */
 const COMMON = new Set(['(', ')', '[', ']', '{', '}', ',', ';', '.', ':', '::', '=', '*', 'count'])

@@ -1,7 +1,7 @@
-import { type Plan, statementsOf } from '../../../core/plan.js'
-import { normalizeIdentifier } from '../../../sql/identifiers.js'
-import { isKeyword } from '../../../sql/keywords.js'
-import { significantTokens } from '../../../sql/lexer.js'
+import { type Plan, statementsOf } from '../../core/plan.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
+import { isKeyword } from '../../sql/keywords.js'
+import { significantTokens } from '../../sql/lexer.js'
 
 const identifiers = new WeakMap<Plan, ReadonlySet<string>>()
 
@@ -10,8 +10,8 @@ const identifiers = new WeakMap<Plan, ReadonlySet<string>>()
  * identifiers. For example, `Table with name t0 does not exist!` and the same message about t1
  * share a template.
  */
-export function buildMessageTemplate(message: string, plan: Plan): string {
-  const names = identifiers.getOrInsertComputed(plan, () => collectPlanIdentifiers(plan))
+export function buildMessageTemplate(message: string, plan?: Plan): string {
+  const names = plan && identifiers.getOrInsertComputed(plan, () => collectPlanIdentifiers(plan))
   const [line = ''] = message.trimStart().split('\n', 1)
   return (
     line
@@ -19,7 +19,7 @@ export function buildMessageTemplate(message: string, plan: Plan): string {
       .replaceAll(/\$\{[^{}]*\}|\b0x[\da-f]{8,}/g, '_')
       // The lookbehind keeps the s in "DuckDB's" from matching a column named s.
       .replaceAll(/(?<!\p{L}')[\p{L}_][\p{L}\p{N}_]*/gu, (word) =>
-        names.has(word.toLowerCase()) ? '_' : word,
+        names?.has(word.toLowerCase()) ? '_' : word,
       )
       .replaceAll(/\d[\d.,]*/g, 'n')
   )

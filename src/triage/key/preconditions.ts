@@ -1,8 +1,8 @@
-import { printDelivery } from '../../../cases/wire-form.js'
-import type { Evidence, History } from '../../../core/history.js'
-import type { Plan, Step } from '../../../core/plan.js'
-import { splitStatements } from '../../../sql/split.js'
-import { statementKind } from '../../../sql/statement-kind.js'
+import { printDelivery } from '../../cases/wire-form.js'
+import type { Evidence, History } from '../../core/history.js'
+import type { Plan, Step } from '../../core/plan.js'
+import { splitStatements } from '../../sql/split.js'
+import { statementKind } from '../../sql/statement-kind.js'
 
 /**
  * Lists the protocol modes relevant to a finding: the mismatching statement's first, then those of

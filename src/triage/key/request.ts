@@ -1,25 +1,30 @@
-import { printDelivery } from '../../../cases/wire-form.js'
-import { findUnansweredWrite } from '../../../compare/consequences.js'
-import type { Evidence } from '../../../core/history.js'
-import type { RequestFailure } from '../../../core/known.js'
-import { statementAt } from '../../../core/plan.js'
-import type { Statement } from '../../../core/statement.js'
-import type { Mismatch } from '../../../core/verdict.js'
-import { isUnanswered } from '../../../execute/both-sides/unanswered.js'
-import { significantTokens, wordOf } from '../../../sql/lexer.js'
-import { splitStatements } from '../../../sql/split.js'
-import { describeOutcomeKind } from './difference-pattern.js'
+import { printDelivery } from '../../cases/wire-form.js'
+import { listStepIdentifiers } from '../../compare/affected-objects.js'
+import { findUnansweredWrite } from '../../compare/consequences.js'
+import { compareWithReference } from '../../compare/state-mismatch.js'
+import type { Evidence } from '../../core/history.js'
+import type { RequestFailure } from '../../core/known.js'
+import type { Outcome } from '../../core/outcome.js'
+import { statementAt } from '../../core/plan.js'
+import { getObjectName } from '../../core/state.js'
+import type { Statement } from '../../core/statement.js'
+import type { Mismatch } from '../../core/verdict.js'
+import { isUnanswered } from '../../execute/both-sides/unanswered.js'
+import { significantTokens, wordOf } from '../../sql/lexer.js'
+import { splitStatements } from '../../sql/split.js'
+import { isRead } from '../../sql/statement-kind.js'
 import { buildMessageTemplate } from './message-template.js'
+import { describeOutcomeKind } from './symptom.js'
 
 /** The words of a form that describe its SQL. All others are those of a `@delivery` line. */
-const SHAPES = ['parameters', 'batch', 'RETURNING'] as const
+const SHAPES = ['parameters', 'batch', 'later-write', 'RETURNING'] as const
 export type Shape = (typeof SHAPES)[number]
 
 export function isShape(word: string): word is Shape {
   return SHAPES.some((shape) => shape === word)
 }
 
-/** Undefined unless a request lacks its response or a part of it, or has an unexpected error. A plain query has no form. */
+/** Undefined unless a request lacks its response or a part of it, or has an unexpected error. */
 export function findRequestFailure(
   mismatch: Mismatch,
   evidence: Evidence,
@@ -27,20 +32,41 @@ export function findRequestFailure(
   const sent = evidence.concurrent ? undefined : statementAt(evidence.plan, mismatch.stepIndex)
   const response = sent && describeResponse(mismatch, evidence)
   const form = response && printForm(sent)
-  return form && form !== 'simple' ? { form, response } : undefined
+  return form ? { form, response } : undefined
 }
 
 function describeResponse(mismatch: Mismatch, evidence: Evidence): string | undefined {
+  const { reference, subject } = evidence
   const { code, stepIndex = -1 } = mismatch
-  const last = evidence.subject.records[stepIndex]?.outcomes.at(-1)
-  if (last?.kind === 'unknown')
-    return last.isSent !== false && isUnanswered(mismatch) ? describeOutcomeKind(last) : undefined
-  // A lost write is more than a missing response.
+  const [ours = [], theirs = []] = [reference, subject].map(
+    ({ records }) => records[stepIndex]?.outcomes,
+  )
+  const last = theirs.at(-1)
+  if (last?.kind === 'unknown') return isUnanswered(mismatch) ? describeFailure(last) : undefined
   if (code === 'missing-results' || code === 'missing-result-set')
-    return findUnansweredWrite(evidence, mismatch) === undefined ? code : undefined
-  if (last?.kind !== 'error' || code !== 'unexpected-error') return undefined
-  const message = buildMessageTemplate(last.message, { ...evidence.plan, steps: [] })
-  return `${describeOutcomeKind(last)}: ${message}`
+    return mayHaveLostWrite(mismatch, evidence) ? undefined : code
+  if (code !== 'unexpected-error') return undefined
+  // The error is right, and only the results before it are missing.
+  const isEarly =
+    ours.length > theirs.length && describeOutcomeKind(ours.at(-1)) === describeOutcomeKind(last)
+  return isEarly ? 'missing-results' : describeFailure(last)
+}
+
+/** A lost write is more than a missing response. Only the final state of its tables shows that a write took effect. */
+function mayHaveLostWrite(mismatch: Mismatch, evidence: Evidence): boolean {
+  const step = evidence.plan.steps[mismatch.stepIndex ?? -1]
+  if (!step || findUnansweredWrite(evidence, mismatch) === undefined) return false
+  const reference = { ...evidence.reference, asAnswered: undefined }
+  const names = listStepIdentifiers(step)
+  const { keys } = compareWithReference({ ...evidence, reference }) ?? {}
+  return keys?.some((key) => names.includes(getObjectName(key))) ?? true
+}
+
+/** The response of a request that has ended with this outcome. Undefined if it has succeeded or was not sent. */
+function describeFailure(last: Outcome | undefined): string | undefined {
+  if (last?.kind === 'error')
+    return `${describeOutcomeKind(last)}: ${buildMessageTemplate(last.message)}`
+  return last?.kind === 'unknown' && last.isSent !== false ? describeOutcomeKind(last) : undefined
 }
 
 /** Omits what depends on the statement, such as the format of each column. */
@@ -52,18 +78,22 @@ function printForm({
   copyData,
   protocolTest,
 }: Statement): string | undefined {
-  const { formats, bound, declared: _, fetchRows, ...options } = wire
+  const { formats, bound, declared, fetchRows, ...options } = wire
   if (copyData || protocolTest) return undefined
   if (wire.cancelAfterMs !== undefined || wire.idleMs !== undefined) return undefined
   const general: Statement['wire'] = {
     ...options,
     ...(formats?.includes('1') && { results: 'binary' }),
     ...(bound?.includes('1') && { parameters: 'binary' }),
+    ...(declared?.includes('0') && { declared: '0' }),
     ...(fetchRows && { fetchRows: 1 }),
   }
+  const [, ...later] =
+    delivery === 'simple' ? splitStatements(sql).map(({ text }) => isRead(text)) : []
   const has: Record<Shape, boolean> = {
     parameters: params.length > 0,
-    batch: delivery === 'simple' && splitStatements(sql).length > 1,
+    batch: later.length > 0,
+    'later-write': later.includes(false),
     RETURNING: significantTokens(sql).some((token) => wordOf(token) === 'RETURNING'),
   }
   return [
