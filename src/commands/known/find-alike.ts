@@ -14,6 +14,7 @@ import { getLastWordsGroup } from '../../report/display-group.js'
 import type { BothSides } from '../../runner/lifecycle/both-sides.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
 import { nameForm } from '../../triage/excuse/known/own-case.js'
+import { buildSystematicMatch } from '../../triage/excuse/known/systematic-match.js'
 import { listCaseDifferences } from '../../triage/group/differences.js'
 import type { DifferenceKey } from '../../triage/key/key.js'
 import { isSystematicMismatch } from '../../triage/key/key.js'
@@ -23,7 +24,11 @@ import type { ObservedDifference } from './known-case.js'
 type Alike = Pick<ObservedDifference, 'alike' | 'request'>
 
 export function mayHaveAlike(found: ObservedDifference): boolean {
-  return isOfValue(found) || isOfSetting(found)
+  return isOfValue(found) || isOfSetting(found) || isOfDescription(found)
+}
+
+function isOfDescription({ sighting, isUpgrade }: ObservedDifference): boolean {
+  return sighting.kind === 'type' && !isUpgrade && buildSystematicMatch(sighting) !== undefined
 }
 
 function isOfValue({
@@ -65,6 +70,7 @@ export class AlikeSearch {
   constructor(private readonly both: BothSides) {}
 
   async find(found: ObservedDifference): Promise<Alike> {
+    if (isOfDescription(found)) return this.findDescribedTypes(found)
     if (isOfValue(found)) return this.findTypes(found)
     if (!isOfSetting(found)) return {}
     this.ignoredSettings ??= await this.listIgnoredSettings()
@@ -82,6 +88,22 @@ export class AlikeSearch {
       if (isSame && isSuccess(accepted)) ignored.push(nameForm(set) ?? '')
     }
     return ignored
+  }
+
+  /** Finds the types whose columns get the same wrong description. */
+  private async findDescribedTypes({ sighting }: ObservedDifference): Promise<Alike> {
+    const own = sighting.symptom.replacement
+    const keys = await this.listKeys(
+      planOfStatements(COLUMN_TYPES.map(({ name }) => statement(`SELECT NULL::${name}`))),
+    )
+    const all = [
+      own,
+      ...keys.filter(({ kind }) => kind === 'type').map(({ symptom }) => symptom.replacement),
+    ]
+    const alike = new Set(
+      all.flatMap((one) => (one && one.actual === own?.actual ? one.expected : [])),
+    )
+    return alike.size > 1 ? { alike: [...alike] } : {}
   }
 
   private async findTypes({ sighting, case: { plan } }: ObservedDifference): Promise<Alike> {
@@ -133,9 +155,11 @@ function listVariants(
   if (own.kind === 'value' && !own.symptom.type?.includes(getBaseTypeName(anyDuckType(type))))
     return []
   if (sent.params.length > 0)
-    return (sent.params[0]?.text === null ? [null] : edges).map((text) => {
+    return (sent.params[0]?.text === null ? [null] : edges).flatMap((text) => {
       const { parameter, sql } = asParameter({ type, text })
-      return { ...sent, sql: `SELECT ${sql('$1')}`, params: [parameter] }
+      const one = { ...sent, sql: `SELECT ${sql('$1')}`, params: [parameter] }
+      // A server may treat a type that it does not know like one that the client has not declared.
+      return [one, { ...one, wire: { ...one.wire, declared: '0' } }]
     })
   const isWrapped = own.types.join().endsWith(']') && !type.endsWith(']')
   return edges.map((text) => {

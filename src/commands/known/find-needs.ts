@@ -55,11 +55,10 @@ export async function findNeeds(
     await withBothSides({ ...specs, timeoutMs, isQuiet: true }, async (both) => {
       const search = new AlikeSearch(both)
       const { name } = both.opened.sides.subject.facts
-      if (!quiet)
-        printStderrLine(
-          `finding out on ${name} what ${pluralize(open.length, 'finding')} need${open.length === 1 ? 's' : ''}`,
-        )
-      for (const { file, found } of open) {
+      for (const [at, { file, found }] of open.entries()) {
+        const id = found.case.header.finding
+        if (!quiet)
+          printStderrLine(`finding out what ${id} needs on ${name} (${at + 1} of ${open.length})`)
         const reduced =
           (needsReduction(found) && (await reduce(found, both, reduceBudgetMs))) || found
         done.set(file, reduced)
@@ -105,7 +104,7 @@ async function reduce(
   // Another server, or another build, may fail in another way.
   if (waiting?.difference.key.shows !== found.sighting.shows) return undefined
   const from = header.from ?? { workload: 'known', seed: '0', index: 0 }
-  const how = { ...investigation, reduceBudgetMs, grammar: duckdbGrammar }
+  const how = { ...investigation, reduceBudgetMs, grammar: duckdbGrammar, confirm: 1 }
   const result = await triageAlone({ ...waiting, from }, sides, how)
   if (result?.kind !== 'finding' || result.status === 'unconfirmed' || !result.reduction)
     return undefined

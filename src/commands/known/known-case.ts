@@ -87,7 +87,7 @@ export function buildKnownCase(
     !flags.anyTypes || sighting.skeleton === '' || (kind !== 'type' && kind !== 'value')
   const habit = buildSystematicMatch(sighting, found.hasRightRows)
   // Accepting "UUID is described as text" must not accept that for INTEGER.
-  const isExact = kind === 'tag' || (kind === 'type' && !flags.anyTypes)
+  const isExact = kind === 'tag' || (kind === 'type' && !flags.anyTypes && !found.alike)
   const everywhere =
     (isUpgrade && buildCauseMatch(sighting)) || (habit && isExact ? { ...habit, shows } : habit)
   const ofRequest = found.request && {
@@ -97,7 +97,8 @@ export function buildKnownCase(
     request: found.request.form,
   }
   const ofTypes = found.alike &&
-    !found.cause && { oracle, kinds: [kind], skeleton: ANY_STATEMENT, shows, edge, format }
+    !found.cause &&
+    kind !== 'type' && { oracle, kinds: [kind], skeleton: ANY_STATEMENT, shows, edge, format }
   const seen: KnownMatch = (ofRequest ?? ofTypes) ||
     everywhere || {
       oracle,

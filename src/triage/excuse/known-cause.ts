@@ -9,6 +9,8 @@ import {
   type TriageTask,
 } from '../explain/explanation.js'
 import { listCaseDifferences } from '../group/differences.js'
+import type { FoundMismatch } from '../key/culprit.js'
+import { buildKeyOf } from '../key/key.js'
 import { getStandInNeeds, hasNeeds } from '../key/needs.js'
 import { buildLiteralsPlan } from '../reduce/repro-templates.js'
 import { truncateAtMismatch } from '../reduce/up-to-mismatch.js'
@@ -18,10 +20,17 @@ import type { KnownCase } from './known/known-case.js'
 export const knownCause: Explanation = {
   async explain(task) {
     const cause =
-      (await retryUntilReachable(task, () => findKnownLiteral(task))) ??
+      (await retryUntilReachable(task, () => findKnownLiteral(task, task.found)))?.known ??
       (await retryUntilReachable(task, () => findKnownDiagnosis(task)))
     if (cause) task.context.again(cause, task.waiting, true)
     return cause && { cause }
+  },
+  // The reduced case may have a simpler value than the original.
+  async refine(finding, task) {
+    const { trial, mismatch, reduction, write } = finding
+    const found = { ...task.found, trial, mismatch }
+    const same = reduction && !write && (await findKnownLiteral(task, found))
+    return same ? { ...finding, trial: same.trial, mismatch: same.mismatch } : finding
   },
 }
 
@@ -50,20 +59,19 @@ export const narrowedKnown: Explanation = {
   },
 }
 
-/** Selects the wrong value as a literal, and returns the known difference that covers that query. */
-async function findKnownLiteral(task: TriageTask): Promise<KnownCase | undefined> {
+/** Selects the wrong value as a literal, and returns the mismatch of that query if a known difference covers it. */
+async function findKnownLiteral(task: TriageTask, found: FoundMismatch) {
   const { known, sides } = task.context
-  const { found } = task
   if (found.mismatch.mismatch !== 'value' || known.isEmpty) return undefined
   const literals = buildLiteralsPlan(found, sides.profile)
   if (literals.steps.length === 0) return undefined
   const trial = await runPlan(task, literals)
-  const needs = getStandInNeeds(task.waiting.difference.key)
-  const same = listCaseDifferences(trial, sides.profile, known).all.find(({ key }) =>
-    hasNeeds(needs, key),
-  )
-  if (same?.known) known.learn(task.waiting.difference.key, same.known)
-  return same?.known
+  const needs = getStandInNeeds(buildKeyOf(found, sides.profile))
+  const { all } = listCaseDifferences(trial, sides.profile, known)
+  const same = all.find(({ key }) => hasNeeds(needs, key))
+  if (!same?.known) return undefined
+  known.learn(task.waiting.difference.key, same.known)
+  return { ...same, trial }
 }
 
 /** Returns the known difference with `cause=` whose bug makes the reference give the same wrong result. */

@@ -16,7 +16,7 @@ export function generalizeSymptom({ kind, symptom, fault }: KeyedSymptom): strin
   const { outcomes, replacement, newError } = symptom
   const always = (actual: string) => printReplacement({ expected: '*', actual })
   if (symptom.omitted) return always(`no ${symptom.omitted}`)
-  if (kind === 'value' || kind === 'protocol' || kind === 'affected-rows')
+  if (kind === 'value' || kind === 'protocol' || kind === 'affected-rows' || kind === 'error-class')
     return fault && always(fault)
   // Only some statements of a batch got a result.
   if (kind === 'outcome' && outcomes?.actual === 'nothing')

@@ -71,7 +71,10 @@ const RULES: Omit<Rules, 'after' | 'cause' | 'exact' | 'request'> = {
   types: (types, key) => types.join('\n') === key.types.join('\n'),
   // The settings of a diagnosis are compared with the statements that its experiment has left out.
   alike: (alike, key, { cause }) =>
-    cause !== undefined || (isSingleValueSelect(key) && alike.includes(key.types.join())),
+    cause !== undefined ||
+    (key.kind === 'type'
+      ? alike.includes(key.symptom.replacement?.expected ?? '')
+      : isSingleValueSelect(key) && alike.includes(key.types.join())),
   shows: (shows, key, { request: form }) =>
     form === undefined
       ? [key.shows, formatExactSymptom(key), generalizeSymptom(key)].includes(shows)

@@ -49,7 +49,7 @@ test('the workload is selected only by its name', () => {
   const tests = buildSmokeChecks(() => true)
     .flatMap(statementsOf)
     .flatMap(({ protocolTest }) => protocolTest?.kind ?? [])
-  expect(tests).toEqual(['valid', 'valid', 'valid', 'valid'])
+  expect(tests).toEqual(Array(6).fill('valid'))
 })
 
 test('the workload reaches every invalid message, with amounts in their ranges', () => {

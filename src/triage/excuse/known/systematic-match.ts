@@ -17,11 +17,18 @@ export function buildSystematicMatch(
   // A process that dies has a bug in that statement. A missing error is covered only for its class.
   if (key.lost === 'server' || key.symptom.outcomes?.actual === 'unknown crash') return undefined
   const isGeneral = uses.length === 0 && kind !== 'crash' && kind !== 'hang'
-  const always = isGeneral || key.symptom.omitted ? generalizeSymptom(key) : undefined
+  const isOfSqlstate = kind === 'error-class' && key.fault !== undefined
+  const always =
+    isGeneral || isOfSqlstate || key.symptom.omitted ? generalizeSymptom(key) : undefined
   const isOnlyCount = kind === 'affected-rows' && hasRightRows && always !== undefined
   const isSystematic = isSystematicMismatch(key) && (kind !== 'type' || always !== undefined)
   if (!isSystematic && !isOnlyCount) return undefined
   const shows = always ?? key.shows
-  // A protocol violation matches any oracle, because several of them notice it.
-  return { ...(kind !== 'protocol' && { oracle }), kinds: [kind], skeleton: ANY_STATEMENT, shows }
+  // Several oracles notice a protocol violation or a wrong SQLSTATE.
+  return {
+    ...(kind !== 'protocol' && !isOfSqlstate && { oracle }),
+    kinds: [kind],
+    skeleton: ANY_STATEMENT,
+    shows,
+  }
 }

@@ -2,11 +2,14 @@ import { expect, test } from 'vitest'
 import { formatCheckId } from '../../../../../src/commands/check/expectations/check-result.js'
 import { compareResults } from '../../../../../src/commands/check/expectations/compare.js'
 import { listStartupChecks } from '../../../../../src/commands/check/expectations/startup-checks.js'
+import { statementsOf } from '../../../../../src/core/plan.js'
 import { generic } from '../../../../../src/targets/profile/generic.js'
 import { buildSmokeChecks } from '../../../../../workloads/smoke/smoke-checks.js'
 
 const RECORDED = { server_version: '16.0', standard_conforming_strings: 'on' }
-const SMOKE = buildSmokeChecks(() => true)
+const SMOKE = buildSmokeChecks(() => true).filter(
+  (plan) => statementsOf(plan)[0]?.protocolTest?.name !== 'login-settings',
+)
 
 function listChecks(parameters: Record<string, string>) {
   const profile = { ...generic, reported: new Map(Object.entries(parameters)) }
