@@ -39,6 +39,16 @@ export interface Paging {
   readonly isAbandoned: boolean
   /** A result with more rows is endless. */
   readonly totalMax: number
+  /** Rows for each Execute after `SMALL_PAGES_MAX` of them. */
+  readonly laterRowsMax: number
+}
+
+/** Each page costs a round trip, so a large result would otherwise time out on a distant server. */
+const SMALL_PAGES_MAX = 100
+
+/** The row limit of the Execute that follows this many rows. */
+export function getPageSize({ rowsMax, laterRowsMax }: Paging, rowsBefore: number): number {
+  return rowsBefore < SMALL_PAGES_MAX * rowsMax ? rowsMax : laterRowsMax
 }
 
 export type ExpectedResponse =
@@ -92,6 +102,8 @@ interface Part {
 
 /** The limit for a paged read whose size is unknown. */
 const PAGES_MAX = 100_000
+/** A statement's `rowsMax` is ten times its expected rows, so those fit into a tenth of these pages. */
+const LATER_PAGES_MAX = 1_000
 
 const SYNC: Part = { bytes: [serialize.sync()], owed: [{ kind: 'sync' }] }
 
@@ -212,6 +224,7 @@ function buildExtendedQueryMessages(
     rowsMax: wire.fetchRows,
     isAbandoned: wire.abandon === true,
     totalMax: statement.rowsMax ?? wire.fetchRows * PAGES_MAX,
+    laterRowsMax: Math.max(wire.fetchRows, Math.floor((statement.rowsMax ?? 0) / LATER_PAGES_MAX)),
   }
   return [
     ...buildStatementMessages(statement, { prepared, paging }),

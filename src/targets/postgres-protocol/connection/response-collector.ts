@@ -36,6 +36,7 @@ import {
 import { type Breach, TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
 import { classifyPgError } from '../sqlstate.js'
 import type { CopyOutFormat, ExpectedResponse, Paging } from './message-batch.js'
+import { getPageSize } from './message-batch.js'
 
 const DATA_ROW = 'D'.charCodeAt(0)
 
@@ -85,6 +86,8 @@ interface OpenResult {
   readonly rows: Cell[][]
   /** Rows since the last Execute. */
   pageRows: number
+  /** The row limit of the current page, if it is not the first. */
+  pageSize?: number
 }
 
 /** A COPY TO STDOUT that is being read. */
@@ -334,11 +337,12 @@ export class ResponseCollector {
       throw this.unexpectedMessage(frame)
     result.pageRows += 1
     this.countBytes(frame, ROW_BYTES + CELL_BYTES * result.columns.length)
-    if (paging && result.pageRows > paging.rowsMax)
+    const { pageSize = paging?.rowsMax ?? Infinity } = result
+    if (result.pageRows > pageSize)
       this.recordWrongPage(frame, {
         code: 'row-limit-exceeded',
-        what: `has a row more than the ${paging.rowsMax} that were asked for`,
-        text: `exceeds the row limit of ${paging.rowsMax}`,
+        what: `has a row more than the ${pageSize} that were asked for`,
+        text: `exceeds the row limit of ${pageSize}`,
       })
     if (this.violation) return
     try {
@@ -389,11 +393,12 @@ export class ResponseCollector {
   private onPortalSuspended(frame: BufferedMessage): Buffer | undefined {
     const { paging, result } = this
     if (!paging || !result) throw this.unexpectedMessage(frame)
-    if (result.pageRows < paging.rowsMax)
+    const { pageSize = paging.rowsMax } = result
+    if (result.pageRows < pageSize)
       this.recordWrongPage(frame, {
         code: 'wrong-row-count',
-        what: `suspends a page of ${result.pageRows} rows of ${paging.rowsMax}`,
-        text: `suspends the portal after ${result.pageRows} of ${paging.rowsMax} requested rows`,
+        what: `suspends a page of ${result.pageRows} rows of ${pageSize}`,
+        text: `suspends the portal after ${result.pageRows} of ${pageSize} requested rows`,
       })
     if (result.rows.length > paging.totalMax)
       this.recordViolation(frame, {
@@ -402,7 +407,8 @@ export class ResponseCollector {
       })
     if (!this.violation && !paging.isAbandoned) {
       result.pageRows = 0
-      return Buffer.concat([serialize.execute({ rows: paging.rowsMax }), serialize.flush()])
+      result.pageSize = getPageSize(paging, result.rows.length)
+      return Buffer.concat([serialize.execute({ rows: result.pageSize }), serialize.flush()])
     }
     this.push({ kind: 'rows', columns: result.columns, rows: result.rows })
     this.owed.shift()
