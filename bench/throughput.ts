@@ -11,10 +11,11 @@ import { startDelayingProxy } from './parts/delaying-proxy.js'
 import { openBoth } from './sides.js'
 
 interface Options {
-  readonly subject: string
+  readonly subject?: string
   readonly cases: number
   readonly workers: readonly number[]
-  readonly roundTrip?: number
+  readonly roundTrip: number
+  readonly commit: number
 }
 
 interface Measurement {
@@ -29,7 +30,10 @@ const SEED = 1n
 
 const command = benchmark('throughput', 'Statements per second of the run command, with startup.')
   .argument('[workload]', 'as of goldeneye run', 'typed-mutations')
-  .option('--subject <target>', 'as of goldeneye run', 'duckdb')
+  .option(
+    '--subject <target>',
+    'as of goldeneye run (default: a three-node lab by URL, with the delays)',
+  )
   .option('--cases <n>', 'in each run', count, 60)
   .option(
     '--workers <list>',
@@ -37,22 +41,23 @@ const command = benchmark('throughput', 'Statements per second of the run comman
     (text) => text.split(',').map(count),
     [1],
   )
-  .option(
-    '--round-trip <ms>',
-    'test a one-node lab by URL with this delay, in place of --subject',
-    count,
-  )
+  .option('--round-trip <ms>', 'the distance of the lab', Number, 20)
+  .option('--commit <ms>', 'the time that the lab takes for a commit', Number, 10)
   .parse()
 const options = command.opts<Options>()
 
 if (!existsSync('/proc/self/stat')) command.error('there is no /proc: run this on Linux')
 exitOnSignals()
-const lab = options.roundTrip ? await openBoth('lab:nodes=1') : undefined
+const lab = options.subject ? undefined : await openBoth('lab')
 try {
-  const node = lab?.endpoints?.[0]
-  const port = node && (await startDelayingProxy(node.port, options.roundTrip ?? 0))
-  const login = node && [node.user, node.password].filter(Boolean).join(':')
-  await printRuns(node ? `postgres://${login}@127.0.0.1:${port}/${node.database}` : options.subject)
+  const nodes = lab?.endpoints ?? []
+  const delays = { roundTripMs: options.roundTrip, commitMs: options.commit }
+  const ports = await Promise.all(nodes.map(({ port }) => startDelayingProxy(port, delays)))
+  const hosts = ports.map((port) => `127.0.0.1:${port}`).join()
+  const login = [nodes[0]?.user, nodes[0]?.password].filter(Boolean).join(':')
+  await printRuns(
+    options.subject ?? `postgres://${login}@${hosts}/${nodes[0]?.database}?sslmode=disable`,
+  )
 } finally {
   await lab?.close()
 }
