@@ -88,6 +88,7 @@ export function resolveCheckRequest(given: CheckFlags) {
     oracles: kept && !isFullUpdate(flags) ? selectOracles(kept.oracles) : listAllOracles(),
     search: resolveSearch({ ...flags, seed, timeout }, config),
     runs: read('runs'),
+    workers: read('workers'),
     count: read('cases'),
   }
 }

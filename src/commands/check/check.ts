@@ -10,6 +10,7 @@ import { buildTrialSettings } from '../../runner/build-trial-settings.js'
 import { describeLateCrash } from '../../runner/lifecycle/late-crash.js'
 import { executeRun, type OpenRun } from '../../runner/lifecycle/run.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
+import { chooseWorkers } from '../../runner/loop/automatic-workers.js'
 import type { RunEnd } from '../../runner/loop/pipeline.js'
 import { ALL_DONE } from '../../runner/loop/run-loop.js'
 import { addLakeClients, explainMissingClients } from '../../runner/open-targets/lake-run.js'
@@ -101,7 +102,18 @@ async function runJob(job: CheckJob, request: CheckRequest, run: OpenRun): Promi
     opening ??= openClients().catch(explainMissingClients)
     return opening
   }
-  const context = { ...buildContext(run, request), listMutantClaims: opened.listMutantClaims }
+  // A worker does not wait for a lost server. Its case runs again alone, and waits then.
+  const patience = { nowMs: clock.nowMs, pause, signal, awayMsMax: -1 }
+  const openLanes = async (count: number) =>
+    (await opened.lanes(count)).map((one) => ({
+      ...one,
+      subject: new ReconnectingTarget(one.subject, patience),
+    }))
+  const context = {
+    ...buildContext(run, request),
+    listMutantClaims: opened.listMutantClaims,
+    workers: chooseWorkers(request.workers, { ...request, opened }, openLanes),
+  }
   const { subject, profile } = context.sides
   const hasClients = profile.capabilities.has('ducklake-client')
   try {

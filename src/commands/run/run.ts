@@ -28,10 +28,8 @@ import { checkForLateCrash } from '../../runner/lifecycle/late-crash.js'
 import { executeRun, type OpenRun } from '../../runner/lifecycle/run.js'
 import { type RunOutcome, reportRun } from '../../runner/lifecycle/run-record.js'
 import { watchLongCases } from '../../runner/long-cases.js'
-import { AutomaticWorkers, canIsolateCases } from '../../runner/loop/automatic-workers.js'
-import { countConnections } from '../../runner/loop/count-connections.js'
+import { AutomaticWorkers, chooseWorkers } from '../../runner/loop/automatic-workers.js'
 import type { RunEnd } from '../../runner/loop/pipeline.js'
-import { createFixedWorkers, type Workers } from '../../runner/loop/workers.js'
 import { areSidesDisposable } from '../../runner/open-targets/containment-rules.js'
 import { Refusals } from '../../runner/refusals/refusals.js'
 import { mayCancel } from '../../runner/registry.js'
@@ -168,18 +166,6 @@ type Parts = LoadedRequest &
     readonly earlier: string | undefined
   }
 
-/** Chooses the workers automatically, unless the user set their number or a problem could not be traced to its case. */
-function chooseWorkers(
-  { search, opened, specs }: Parts,
-  open: (count: number) => Promise<readonly Sides[]>,
-): Workers | undefined {
-  if (search.workers !== undefined) return createFixedWorkers(search.workers, open)
-  const needsOneCase = specs.serverLog !== undefined || opened.restart !== undefined
-  if (needsOneCase || !canIsolateCases(opened.sides.profile)) return undefined
-  const count = (wanted: number) => countConnections(opened.sides.subject, wanted)
-  return new AutomaticWorkers(open, areSidesDisposable(specs) ? count : undefined)
-}
-
 function describeSkippedWorkloads(
   workloads: readonly Workload[],
   { areWorkloadsNamed, specs }: Parts,
@@ -233,7 +219,9 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
     const detail = `skipping types that one side cannot return: ${[...sql.missingTypes].join(', ')}`
     emit(buildSkipNote(sides.subject.facts.name, detail))
   }
-  const workers = chooseWorkers(parts, async (count) => (await opened.lanes(count)).map(asking))
+  const workers = chooseWorkers(parts.search.workers, parts, async (count) =>
+    (await opened.lanes(count)).map(asking),
+  )
   const { overtimeMs } = search
   const end = await runCampaign(
     asking(sides),

@@ -1,6 +1,6 @@
 import { type Commands, override } from './flag.js'
-import { OUTPUT, REDUCE_BUDGET, TARGETS, TIMEOUT } from './shared.js'
-import { COMMA_LIST, countType, LIST, SEED } from './value-types.js'
+import { OUTPUT, REDUCE_BUDGET, TARGETS, TIMEOUT, WORKERS_MAX } from './shared.js'
+import { COMMA_LIST, campaignCountType, countType, LIST, SEED } from './value-types.js'
 
 export const DEFAULT_SUITE_FOLDER = 'corpus/expected'
 
@@ -81,6 +81,10 @@ export const CHECK = {
           reduceBudgetMs: true,
         },
       }),
+      '--workers <n>': {
+        description: 'check this many cases concurrently (default: automatic, 1 to 16)',
+        type: campaignCountType(WORKERS_MAX),
+      },
       Recording: '',
       '--update': {
         description: 'record the current results as the expectations',

@@ -1,8 +1,13 @@
 import { cpus } from 'node:os'
+import type { SideSpecs } from '../../config/side-specs.js'
 import { TargetLost, UsageError } from '../../core/errors.js'
 import type { Capability, Profile } from '../../core/profile.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { areSidesDisposable } from '../open-targets/containment-rules.js'
+import type { OpenedSides } from '../open-targets/sides.js'
+import { countConnections } from './count-connections.js'
 import type { Workers } from './workers.js'
+import { createFixedWorkers } from './workers.js'
 
 /** Each worker needs several connections, and the user has not asked for any of them. */
 const WORKERS_MAX = 16
@@ -35,8 +40,23 @@ export interface LoadSample {
 
 const NO_LOAD: LoadSample = { elapsedMs: 0, ownMs: 0, idleMs: 0 }
 
-export function canIsolateCases({ capabilities }: Profile): boolean {
+function canIsolateCases({ capabilities }: Profile): boolean {
   return ISOLATING.every((one) => capabilities.has(one))
+}
+
+/** Chooses the workers automatically, unless the user has set their number. Undefined if a problem could not be traced to its case. */
+export function chooseWorkers(
+  given: number | undefined,
+  {
+    opened: { sides, restart },
+    specs,
+  }: { readonly opened: OpenedSides; readonly specs: SideSpecs },
+  open: (count: number) => Promise<readonly Sides[]>,
+): Workers | undefined {
+  if (given !== undefined) return createFixedWorkers(given, open)
+  if (specs.serverLog !== undefined || restart || !canIsolateCases(sides.profile)) return undefined
+  const count = (wanted: number) => countConnections(sides.subject, wanted)
+  return new AutomaticWorkers(open, areSidesDisposable(specs) ? count : undefined)
 }
 
 /**

@@ -15,6 +15,7 @@ import { Instability } from './instability.js'
 import { RegressionLog } from './regression-log.js'
 import type { CheckContext, CheckedRun } from './run-checks.js'
 import { observeCase } from './run-checks.js'
+import { isSteadySuite, mayShareServer, runOnWorker, type WorkerRun } from './side-by-side.js'
 import { describeSlowdown } from './slow-steps.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
@@ -44,9 +45,52 @@ export async function checkSuite(
   let [hungCases, checked] = [0, 0]
   let [mayBeDown, lastName] = [true, '']
   const queue = [...selected]
-  const end = await runPipeline({
-    source: queue.entries(),
+  let taken = 0
+  const take = (): [number, RecordedCase] | undefined => {
+    const one = queue[taken]
+    return one && [taken++, one]
+  }
+  function* takeAll(): Generator<[number, RecordedCase]> {
+    for (let next = take(); next; next = take()) yield next
+  }
+  const report = (
+    recorded: RecordedCase,
+    { run, verdict, elapsedMs }: Required<WorkerRun>,
+  ): void => {
+    logs.get(recorded.lake ?? context)?.add(recorded, verdict, { elapsedMs })
+    for (const event of listFaultClaims(recorded.name, verdict.run.trial)) emit(event)
+    const detail = describeSlowdown(recorded, run.trial.evidence)
+    if (detail) emit(buildNote(recorded.name, detail))
+    if (recorded.isUnrecorded) emit(describeUnrecorded(recorded, verdict.run))
+    if (lacksAnswer(recorded, verdict.run))
+      emit({ type: 'case-not-run', ...recorded.id, because: NO_ANSWER })
+    mayBeDown = mayHaveCrashed(verdict.run)
+    lastName = recorded.name
+    checked += 1
+    if (
+      verdict.changes.some(
+        (one) => isRegression(one) && one.result?.failure?.mismatch.mismatch === 'hang',
+      )
+    )
+      hungCases += 1
+  }
+  const tell = (names: readonly string[]) =>
+    context.tell?.(`${checked + 1} of ${selected.length}: ${names.join(', ')}`)
+  const workers = isSteadySuite(all) ? context.workers : undefined
+  const end = await runPipeline<[number, RecordedCase], WorkerRun>({
+    source: takeAll(),
     signal: context.signal,
+    concurrency: workers && {
+      workers,
+      // The evidence of a file is collected on the reference, which a passing case must not use.
+      mayShare: ([, one]) => !one.source && mayShareServer(one),
+      takeAlong: take,
+      execute: ([, one], sides) => runOnWorker({ ...one, instability }, sides, context),
+      isPassing: ({ verdict }) => verdict !== undefined,
+      reportPassing: ([, one], { verdict, ...done }) =>
+        verdict && report(one, { ...done, verdict }),
+      onRunning: (running) => tell(running.map(([, { name }]) => name)),
+    },
     findLimit: () => {
       if (bail && [...logs.values()].some((log) => log.groupCount > 0))
         return 'the check stopped at its first regression (--bail)'
@@ -54,35 +98,21 @@ export async function checkSuite(
         ? undefined
         : `the check stopped early, because ${hungCases} cases have new hangs`
     },
-    run: async ([at, given]) => {
-      context.tell?.(`${checked + 1} of ${selected.length}: ${given.name}`)
-      const startedMs = context.nowMs()
+    run: async ([at, given], executed) => {
+      tell([given.name])
+      const startedMs = context.nowMs() - (executed?.elapsedMs ?? 0)
       const on = observeCase(given.lake ?? context, given.id)
-      const { one: recorded, run } = await runFirstTime(given, on)
+      const { one: recorded, run } = executed
+        ? { one: given, ...executed }
+        : await runFirstTime(given, on)
       // The state that makes the login fail can outlast the retries, so the case gets a last try at the end.
       if (at < selected.length && hasFailedLogin(run.trial)) {
         await abandonFailedLogin(run.trial, on)
         return void queue.push(given)
       }
       const verdict = await judgeRecordedCase(run, { ...recorded, instability }, on)
-      const elapsedMs = context.nowMs() - startedMs
-      logs.get(given.lake ?? context)?.add(recorded, verdict, { elapsedMs })
+      report(recorded, { run, verdict, elapsedMs: context.nowMs() - startedMs })
       for (const event of await listFileEvents(recorded, verdict.run.trial, on)) emit(event)
-      for (const event of listFaultClaims(recorded.name, verdict.run.trial)) emit(event)
-      const detail = describeSlowdown(recorded, run.trial.evidence)
-      if (detail) emit(buildNote(recorded.name, detail))
-      if (recorded.isUnrecorded) emit(describeUnrecorded(recorded, verdict.run))
-      if (lacksAnswer(recorded, verdict.run))
-        emit({ type: 'case-not-run', ...recorded.id, because: NO_ANSWER })
-      mayBeDown = mayHaveCrashed(verdict.run)
-      lastName = recorded.name
-      checked += 1
-      if (
-        verdict.changes.some(
-          (one) => isRegression(one) && one.result?.failure?.mismatch.mismatch === 'hang',
-        )
-      )
-        hungCases += 1
     },
     finish: async (cut) => {
       for (const one of cut ? selected : [])

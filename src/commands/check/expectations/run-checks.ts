@@ -6,6 +6,7 @@ import { judgeWithOracles, type Trial } from '../../../execute/both-sides/trial.
 import { retryAfterTargetLoss } from '../../../execute/both-sides/until-reached.js'
 import type { Claim } from '../../../report/events.js'
 import { type CaseContext, runCase } from '../../../runner/cases/run-case.js'
+import type { Workers } from '../../../runner/loop/workers.js'
 import type { Investigation } from '../../../triage/confirm/investigation.js'
 import { judgeDeterministicResults } from '../../../triage/excuse/reference-stability.js'
 import type { CheckResults } from './check-result.js'
@@ -18,6 +19,8 @@ export interface CheckContext
   /** Returns the same context with DuckLake clients as its sides. Unset if these sides are clients. */
   readonly openLake?: () => Promise<CheckContext | { readonly because: string }>
   readonly ledger?: Ledger
+  /** Absent if cases must run one at a time. */
+  readonly workers?: Workers
   readonly serverSettings?: SettingValues
   readonly describeLateCrash?: () => Promise<string | undefined>
   /** Set if the server has moved to another DuckDB version. Resolves to undefined if that version is unavailable. */
