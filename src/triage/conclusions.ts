@@ -404,11 +404,15 @@ function buildKnownOccurrence(
 ): KnownOccurrence {
   // One cause or wrong write has many symptoms. Report them as one, so that `known check` does not
   // call the known difference too broad.
-  const { cause, request, after, format } = known.known.match
+  const { cause, request, alike, after, format } = known.known.match
   const plain = known.known.also?.includes(formatValueSymptom({ shows, format }))
     ? 'other types'
     : `${kind}: ${shows}`
-  const way = cause ?? request ?? (after === undefined ? plain : 'wrong rows')
+  const way =
+    cause ??
+    request ??
+    (alike && 'the types that were tried') ??
+    (after === undefined ? plain : 'wrong rows')
   return { known, oracle, kind, shows: way, isReduced }
 }
 

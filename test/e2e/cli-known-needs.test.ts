@@ -53,6 +53,14 @@ test('an entry covers the types that fail in the same way, and no others', async
   await replay('SELECT []::DATE[] AS l;', 'list-nulls-dropped+empty-list-as-null', 1)
 })
 
+test('a second known add widens an entry that got no experiment', async () => {
+  const { replay, accept } = useProject()
+  await replay('SELECT [NULL]::INTEGER[] AS l;', 'list-nulls-dropped', 1)
+  expect((await accept('--reduce-budget', '0s')).entry).not.toContain('alike=')
+  expect((await accept()).output).toContain('accepts the same failure with')
+  expect((await accept()).output).toContain('already a known difference')
+})
+
 test('an entry covers the settings that the server ignores too, and no others', async () => {
   const variable = "SET VARIABLE v = 1;\nSELECT getvariable('v') AS v;"
   const division = 'SET integer_division = true;\nSELECT (7 / 2)::VARCHAR AS v;'

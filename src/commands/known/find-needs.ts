@@ -69,7 +69,7 @@ export async function findNeeds(
     if (!(error instanceof UsageError || error instanceof TargetLost)) throw error
     const left = pluralize(open.length - done.size, 'finding')
     printStderrLine(
-      `${left} could not be rerun, so each entry covers only its own statement: ${error.message}`,
+      `${left} could not be rerun, so the same bug may return in another statement: ${error.message}`,
     )
   }
   return done

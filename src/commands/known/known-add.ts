@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { printVerifiedCase } from '../../cases/case-file.js'
 import { buildCaseSlug, slugify } from '../../cases/case-name.js'
 import { getCaseDisplayName } from '../../cases/import/load.js'
@@ -63,10 +64,10 @@ export async function addKnownDifferences(
     const mayRerun = !hasCrash && record?.run.started.config.reduceBudgetMs !== 0
     return found ? { file: files[at] ?? '', found, mayRerun } : []
   })
-  const differences = new Map([
-    ...recorded.map(({ file, found }) => [file, found] as const),
-    ...(await findNeeds(recorded, flags)),
-  ])
+  const differences = new Map(recorded.map(({ file, found }) => [file, found] as const))
+  // Each run may have had other targets.
+  for (const ofRun of Map.groupBy(recorded, ({ file }) => dirname(dirname(file))).values())
+    for (const [file, found] of await findNeeds(ofRun, flags)) differences.set(file, found)
   let exitCode: number = EXIT.agree
   for (const [at, word] of words.entries())
     exitCode = Math.max(
@@ -114,6 +115,7 @@ async function addKnownDifference(
       (match.after ?? after) === after &&
       (match.effect ?? effect) === effect &&
       match.cause === found.cause &&
+      (match.alike !== undefined || found.alike === undefined) &&
       (!found.cause ||
         showsIgnored(
           one,

@@ -23,10 +23,10 @@ import type { Investigation } from './investigation.js'
 import { appendWrite } from './only-lag.js'
 
 const NOT_REPAIRED =
-  'these are the statements since the nodes last agreed; to narrow them down, configure fault commands that repair the node, and request them with --faults'
+  'its case has the statements since the nodes last agreed; to narrow them down, configure fault commands that repair the node, and request them with --faults'
 const NOT_REPEATED =
-  'these are the statements since the nodes last agreed; they did not stop the repaired node again'
-const NOT_NARROWED = 'these are the statements since the nodes last agreed'
+  'its case has the statements since the nodes last agreed; they did not stop the repaired node again'
+const NOT_NARROWED = 'its case has the statements since the nodes last agreed'
 
 /** Reports a node that has stopped. If it can be repaired, the statements are sent again, and narrowed down. */
 export async function investigateStop(
