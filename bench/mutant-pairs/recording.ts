@@ -40,13 +40,16 @@ export async function recordSuite(
   ])
   if (code !== 0) throw new Error(`check --update exited with code ${code}: see ${folder}`)
   return {
-    hasFailures: hasRecordedFailures(join(folder, 'corpus', 'expected', workload)),
+    hasFailures: hasRecordedFailures(join(folder, 'corpus', 'expected'), workload),
     check: (newBug) => check(bail ? ['--bail'] : [], newBug),
   }
 }
 
-function hasRecordedFailures(folder: string): boolean {
-  return readdirSync(folder)
-    .filter((name) => name.endsWith('.expected'))
-    .some((name) => /^(?:fail|unstable) /m.test(readFileSync(join(folder, name), 'utf8')))
+function hasRecordedFailures(suite: string, workload: string): boolean {
+  const read = (...names: string[]) => readFileSync(join(suite, ...names), 'utf8')
+  const own = readdirSync(join(suite, workload)).filter((name) => name.endsWith('.expected'))
+  return (
+    read('shared-failures.txt').includes(`\n  ${workload}/`) ||
+    own.some((name) => /^(?:fail|unstable) /m.test(read(workload, name)))
+  )
 }

@@ -21,7 +21,8 @@ test('records the default suite on the lab by URL, and then passes check', async
   // A generated case may meet a bug of DuckDB, but the smoke checks are fixed, and all of them pass.
   const smoke = Object.keys(cases).filter((name) => name.startsWith('smoke/'))
   const hasFailure = (name: string) =>
-    /^fail /m.test(project.read(`corpus/expected/${name}.expected`))
+    /^fail /m.test(project.read(`corpus/expected/${name}.expected`)) ||
+    project.read('corpus/expected/shared-failures.txt').includes(`  ${name}.expected:`)
   expect(smoke.filter(hasFailure)).toEqual([])
 
   const count = Object.keys(cases).length

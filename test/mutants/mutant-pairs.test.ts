@@ -37,7 +37,10 @@ test.each<readonly [oldBug: MutantName, newBug: MutantName, nodes: number, sql: 
   // Concurrent clients show a different mix of anomalies in each run.
   const runs = sql === TRANSACTIONS ? ['--runs', '10'] : []
   await expectExit(place, [...check, subject, ...record, ...runs], 0)
-  expect(readSuite(place)['fixed/000.expected']).toMatch(/^(?:fail|unstable) /m)
+  const suite = readSuite(place)
+  expect(`${suite['fixed/000.expected']}${suite['shared-failures.txt']}`).toMatch(
+    /^(?:fail|unstable) /m,
+  )
   await expectExit(place, [...check, subject], 0)
   await expectExit(place, [...check, `${subject}+${newBug}`], 1)
 })
