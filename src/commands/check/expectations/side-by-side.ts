@@ -1,15 +1,14 @@
 /** Runs the cases of a suite beside each other. Only a run that equals its recording is judged on a worker. */
+
 import { ignoreLossOrInterrupt } from '../../../execute/both-sides/cut-short.js'
 import type { Sides } from '../../../execute/both-sides/trial-settings.js'
-import { abandonAttempt } from '../../../runner/cases/abandoned-attempt.js'
-import { hasFailedLogin, listUnansweredSteps } from '../../../runner/cases/run-case.js'
+import { abandonFailedLogin, hasFailedLogin } from '../../../runner/cases/run-case.js'
 import { mustRunAlone } from '../../../runner/exclusive-access.js'
-import { findEndStateLoss } from '../../../triage/confirm/delayed-crash.js'
-import { judgeRecordedCase } from './check-case.js'
+import { judgeRecordedCase, runOnSubject } from './check-case.js'
 import { compareResults } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import type { ExpectedCase } from './expected-case.js'
-import { type CheckContext, type CheckedRun, observeCase, runChecks } from './run-checks.js'
+import { type CheckContext, type CheckedRun, observeCase } from './run-checks.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
 export interface WorkerRun {
@@ -40,7 +39,10 @@ export function mayShareServer({
   return !(lake || isUnrecorded || repeat || isFatal || mustRunAlone(plan))
 }
 
-/** Returns undefined if the case must run again alone, because another case may have cost it a connection or a response. */
+/**
+ * Returns undefined if the case must run again alone, because the workers may have used up the server's connections.
+ * A lost connection counts as it does with one worker, since a rerun alone might not repeat it.
+ */
 export async function runOnWorker(
   recorded: RecordedCase & ExpectedCase,
   sides: Sides,
@@ -49,17 +51,8 @@ export async function runOnWorker(
   const on = observeCase({ ...context, sides }, recorded.id)
   const startedMs = on.nowMs()
   return ignoreLossOrInterrupt(async () => {
-    const run = await runChecks(recorded.plan, on)
-    const { trial } = run
-    const steps = listUnansweredSteps(trial)
-    if (steps.length > 0 || findEndStateLoss(trial.evidence.subject)) {
-      await abandonAttempt(
-        trial,
-        { steps, reason: hasFailedLogin(trial) ? 'failed-login' : 'disturbed' },
-        on,
-      )
-      return undefined
-    }
+    const run = await runOnSubject(recorded, on)
+    if (hasFailedLogin(run.trial)) return void (await abandonFailedLogin(run.trial, on))
     const isUnchanged = compareResults(recorded.expectations, run.results).length === 0
     const verdict = isUnchanged ? await judgeRecordedCase(run, recorded, on) : undefined
     return { run, verdict, elapsedMs: on.nowMs() - startedMs }
