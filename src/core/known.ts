@@ -71,7 +71,7 @@ export interface KnownMatch {
   readonly uses?: readonly string[]
   /**
    * The skeleton of a write that leaves wrong rows behind. The match then covers any statement that
-   * reads those rows, and only `known check` uses the other properties.
+   * reads those rows. The other properties match only a wrong response to that write, and serve `known check`.
    */
   readonly after?: string
   /** Whether the wrong table has missing, extra or changed rows. Absent: any of these. */

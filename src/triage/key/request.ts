@@ -2,6 +2,7 @@ import { printDelivery } from '../../cases/wire-form.js'
 import { listStepIdentifiers } from '../../compare/affected-objects.js'
 import { findUnansweredWrite } from '../../compare/consequences.js'
 import { compareWithReference } from '../../compare/state-mismatch.js'
+import { firstLine } from '../../core/clip.js'
 import type { Evidence } from '../../core/history.js'
 import type { RequestFailure } from '../../core/known.js'
 import type { Outcome } from '../../core/outcome.js'
@@ -46,9 +47,12 @@ function describeResponse(mismatch: Mismatch, evidence: Evidence): string | unde
   if (code === 'missing-results' || code === 'missing-result-set')
     return mayHaveLostWrite(mismatch, evidence) ? undefined : code
   if (code !== 'unexpected-error') return undefined
-  // The error is right, and only the results before it are missing.
+  // Only the same message shows that the error is right, and that just the results before it are missing.
+  const right = ours.length > theirs.length ? ours.at(-1) : undefined
   const isEarly =
-    ours.length > theirs.length && describeOutcomeKind(ours.at(-1)) === describeOutcomeKind(last)
+    right?.kind === 'error' &&
+    last?.kind === 'error' &&
+    last.message.includes(firstLine(right.message))
   return isEarly ? 'missing-results' : describeFailure(last)
 }
 
