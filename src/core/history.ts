@@ -46,6 +46,13 @@ export interface StepRecord extends Reply {
  * The recorded execution of one plan on one target: the outcome of each step, in order, and the
  * final state.
  */
+/** The reply of a node that did not have the earlier writes yet. */
+export interface StaleReply {
+  readonly record: StepRecord
+  /** Set if the node was seen to be behind and to catch up, and the statement may have committed something. */
+  readonly isTainting: boolean
+}
+
 export interface History {
   readonly target: TargetFacts
   readonly records: readonly StepRecord[]
@@ -68,6 +75,8 @@ export interface History {
   readonly retries?: number
   /** The other attempts, if the plan or one of its transactions ran again. */
   readonly rejectedRuns?: readonly History[]
+  /** Set if the execution ended before this reply. */
+  readonly staleReply?: StaleReply
   /** The faults that the plan's steps injected. Set on the subject only. */
   readonly faults?: readonly FaultRecord[]
   /** Set for a DuckLake client, if the plan has fault steps. */

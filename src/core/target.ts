@@ -52,6 +52,8 @@ export interface Limits {
   readonly isTimeoutFixed?: boolean
   /** Other clients of the case send their statements at the same time. */
   readonly isConcurrent?: boolean
+  /** The statement need not wait for earlier writes, if its node has never lagged. See `Session.lag`. */
+  readonly skipsWait?: boolean
   /** While it returns true, the node is paused on purpose. The timeout starts again afterward. */
   readonly isNodePaused?: () => boolean
   /** For a paged read: a response with more rows is endless, so no further page is requested. */
@@ -240,6 +242,8 @@ export interface Session {
   readonly shell?: Shell
   /** The address of the connected node. */
   readonly node?: string
+  /** Set if the node may not show the writes that it has acknowledged. */
+  readonly lag?: SessionLag
   /** Endpoint errors and lost connections are returned as outcomes, not thrown. */
   send(statement: Statement, limits: Limits): Promise<Reply>
   /**
@@ -258,6 +262,18 @@ export interface Session {
    */
   cut?(): void
   close(): Promise<void>
+}
+
+/** How a wait for a write ended: it was there at once, it arrived later, or the time ran out. */
+export type Arrival = 'prompt' | 'late' | 'missing'
+
+export interface SessionLag {
+  /** Whether the latest statement, or its transaction, began before all earlier writes were seen on the node. */
+  readonly mayBeStale: boolean
+  /** Waits for those writes, for at most the maximum lag. */
+  catchUp(): Promise<Arrival>
+  /** Makes all later statements on this node wait. */
+  distrust(): void
 }
 
 /** The ways in which a caller may depart from the statements that it has announced. */

@@ -32,6 +32,7 @@ import { EMPTY_REPLY, replyWith, withhold } from './replies.js'
 import { withholdOutsideScratch } from './scratch-only.js'
 import { dropRows, usesSecrets } from './secret-rows.js'
 import { Silence } from './silence.js'
+import { type ReplyJudge, StaleReplies } from './stale-replies.js'
 import { limitStep } from './step-limits.js'
 import { attachesDatabases, pickNodeNumber } from './turn.js'
 import { sendInWorkingMode } from './working-mode.js'
@@ -52,6 +53,8 @@ export interface Execution extends PostgresEmulation, AllowedRowsOptions {
   readonly withheldSteps?: readonly number[]
   /** The reference's records, which limit how many pages a read requests. */
   readonly expected?: readonly StepRecord[]
+  /** If set, a node that has never lagged is not waited for. The execution then ends before a stale reply. */
+  readonly replyJudge?: ReplyJudge
   /** See `Limits.awaitResponse`. It applies only to the step for which the whole case is waiting. */
   readonly awaitResponse?: Limits['awaitResponse']
   /** The reference's records. If set, steps are not sent once the setup that they need has failed. */
@@ -147,7 +150,9 @@ async function executeInScope(plan: Plan, target: Target, execution: Execution):
       sessions.closeAll(),
     )
     const finalOptions = { ...stateOptions, differedEarlier: earlier?.differedEarlier }
-    const final = readState ? await target.state(execution.scope, finalOptions) : []
+    // A write that acted on old rows has left a state that nothing can be compared with.
+    const isTainted = done.staleReply?.isTainting && !earlier?.hasDiverged
+    const final = readState && !isTainted ? await target.state(execution.scope, finalOptions) : []
     const { state, ...points } = earlier?.finish(final) ?? { state: final }
     const lakeReads = await lake?.audit(execution.scope, execution.limits, stateOptions)
     return {
@@ -189,6 +194,7 @@ async function executeEachStep(
   const { target } = sessions
   const checks = new Checks(execution.checks ?? [], execution)
   const losses = new Losses(execution.onLost)
+  const stale = new StaleReplies(execution.replyJudge)
   await sessions.openAll(
     listSelfConnectingSessions(plan, execution.programs),
     execution.opensInOrder,
@@ -213,6 +219,7 @@ async function executeEachStep(
       step?.kind === 'fault'
         ? { ...EMPTY_REPLY, effect: await faults.execute(step, index) }
         : executeStep(step, sessions, limitStep(execution, index, records.length), {
+            skipsWait: stale.maySkipWait(step && sessions.get(step.session)?.session),
             spell: (one) => lookahead.spell(index, one),
             expected: execution.expected?.[index]?.outcomes,
           }),
@@ -227,6 +234,8 @@ async function executeEachStep(
     if (mayBatch) lookahead.announceAfter(records)
     if (target.writersWait) await ahead.start(listWaitersAfter(plan, stepIndex))
     const reply = await ahead.answer(stepIndex)
+    const answered = { stepIndex, session: step.session, ...reply }
+    if (await stale.examine(answered, records, sessions.get(step.session)?.session)) break
     if (step.kind === 'statement') sessions.answered(step.session, step.statement, reply)
     const allowed = await findAllowedRows(step, reply, {
       session: sessions.get(step.session),
@@ -234,7 +243,7 @@ async function executeEachStep(
     })
     const reports = await target.log?.read()
     const seen = { ...(allowed && { allowed }), ...(reports && { reports }) }
-    const record = { stepIndex, session: step.session, ...reply, ...seen }
+    const record = { ...answered, ...seen }
     records.push(record)
     execution.onStep?.(progress)
     losses.look({ plan, records })
@@ -253,6 +262,7 @@ async function executeEachStep(
   await readLastReports(records, target)
   return {
     records,
+    ...(stale.found && { staleReply: stale.found }),
     ...(sessions.writes.size > 0 && { writes: sessions.writes, sessionNodes: sessions.nodes }),
     ...(sessions.retries > 0 && { retries: sessions.retries }),
     ...(checks.records.length > 0 && { checks: checks.records }),
@@ -296,11 +306,16 @@ async function stayIdle(
   await pause(idleMs, undefined, { signal }).catch(() => Promise.reject(new Interrupted()))
 }
 
+interface StepOptions extends Pick<Limits, 'skipsWait'> {
+  readonly spell: (one: Statement) => Statement
+  readonly expected?: Reply['outcomes']
+}
+
 async function executeStep(
   step: Exclude<Step, FaultStep> | undefined,
   sessions: OpenSessions,
   execution: Execution,
-  { spell, expected }: { spell: (one: Statement) => Statement; expected?: Reply['outcomes'] },
+  { spell, expected, skipsWait }: StepOptions,
 ) {
   switch (step?.kind) {
     case undefined:
@@ -318,12 +333,13 @@ async function executeStep(
       if (step.statement.sql === LIVENESS_CHECK) await pause(LIVENESS_PAUSE_MS)
       const session = sessions.get(step.session)
       if (!session) return CLOSED
+      const limits = { ...execution.limits, skipsWait }
       const test = execution.runsProtocolTests && step.statement.protocolTest
       const protocolTest = test && (await session.session.testProtocol?.(test, execution.limits))
       const reply = keepReadableColumns(
         step.statement,
         await sendInWorkingMode(spell(step.statement), {
-          send: (one) => session.send(one, execution),
+          send: (one) => session.send(one, { ...execution, limits }),
           before: session.status,
           expected,
         }),

@@ -18,6 +18,7 @@ import { quack } from '../../targets/profile/quack.js'
 import { repeatAfterAbortedLookup } from '../allowed-rows.js'
 import { type Execution, type ExecutionObserver, executePlan } from '../execute.js'
 import { holdLockDuring, listLockedSteps } from '../sharing/locked-steps.js'
+import { EarlierReplies } from './earlier-replies.js'
 import { followReference, listOracleChecks } from './oracle-checks.js'
 import { executeWithRejections } from './permitted-rejections.js'
 import { buildWithheldHistory, hasCrashed } from './reference-crash.js'
@@ -128,10 +129,12 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
     lock && screened
       ? holdLockDuring(listLockedSteps(plan, screened, execution.checks ?? []), lock, watch)
       : watch
+  const replyJudge = createReplyJudge(plan, target, { ...side, screened })
   const executeOnce = (isFirst: boolean) =>
     repeatAfterAbortedLookup((mayAsk, isUnaborted) =>
       executePlan(plan, target, {
         ...execution,
+        ...(isFirst && { replyJudge }),
         ...(!(isFirst && isUnaborted) && { scope: side.settings.nextScope() }),
         watch: withLock(isFirst && isUnaborted ? side.watch : undefined),
         mayAskInTransaction: side.settings.watches?.isLockstep ? undefined : mayAsk,
@@ -139,14 +142,18 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
     )
   const execute = () => executeOnce(true)
   const outlast = execution.injectsFaults && hasFaultSteps(plan) && side.settings.outlastTimeLimit
-  const first = await (outlast ? outlast(execute) : execute())
+  const hasty = await (outlast ? outlast(execute) : execute())
+  const first = hasty.staleReply ? await executeOnce(false) : hasty
   // A rerun would repeat the faults, and would leave a side that advances in lockstep behind.
   const ran =
     hasFaultSteps(plan) || side.settings.watches?.isLockstep
       ? first
       : await rerunAfterTransientErrors(first, screened, () => executeOnce(false))
   const unasked = listUnasked(plan, ran, screened)
-  const earlier = ran.rejectedRuns ?? []
+  // The steps before a stale reply are judged too, and above all the state that they left. A reply
+  // that comes again although its node was waited for was not stale, and the rerun shows its cause.
+  const wasLag = hasty.staleReply && !replyJudge?.isRepeated(hasty.staleReply.record, ran)
+  const earlier = [...(wasLag ? [hasty] : []), ...(ran.rejectedRuns ?? [])]
   const others = [...earlier, ...[...earlier, ran].flatMap(listRetriedRuns)]
   const history = {
     ...ran,
@@ -164,6 +171,18 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
   const rejectedRuns: History[] = []
   for (const run of history.rejectedRuns) rejectedRuns.push(await predict(run))
   return predict({ ...history, rejectedRuns })
+}
+
+/** A stale reply needs a rerun, which would repeat faults and lose an observer. Triage expects unexpected replies. */
+function createReplyJudge(plan: Plan, target: Target, side: OneSide): EarlierReplies | undefined {
+  const { settings, screened, watch } = side
+  const isPlain = !hasFaultSteps(plan) && !target.writersWait && (!watch || watch.isPassive)
+  if (!target.crashScreen || !screened || !isPlain || settings.onTrial || settings.isLagWaitShort)
+    return undefined
+  const { reference, profile } = target.crashScreen
+  return new EarlierReplies(plan, screened, profile, (earlier) =>
+    executeOnTarget(earlier, reference, { settings, oracles: [], profile }),
+  )
 }
 
 /** Returns the plan itself, unless the execution ended at a difference. */

@@ -9,11 +9,11 @@ import type { Profile } from '../../core/profile.js'
 import { buildNote, buildSkipNote } from '../../report/note.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import type { FilesDirectory } from '../../targets/binder.js'
-import type { EndpointCheck } from '../../targets/postgres-protocol/check-endpoint.js'
 import { type ClusterNodes, moveToAddress } from '../../targets/postgres-protocol/cluster-nodes.js'
 import { createCommandControl } from '../../targets/postgres-protocol/command-control.js'
 import { openPgTarget } from '../../targets/postgres-protocol/open-pg-target.js'
 import type { PgTarget } from '../../targets/postgres-protocol/pg-target.js'
+import type { PgTargetOptions } from '../../targets/postgres-protocol/pg-target-options.js'
 import {
   type ConnectionDefaults,
   type ConnectionSettings,
@@ -60,7 +60,7 @@ export async function openPgSide(
   const open = async (
     asked: Profile | string,
     cluster: PgSpec['cluster'],
-    check?: EndpointCheck,
+    { check, knowledge }: Pick<PgTargetOptions, 'check' | 'knowledge'>,
   ): Promise<PgTarget> => {
     const { secrets, containment, usage, control, scratch, skipsCancelProbe } = around
     const probeName = nextScope().schema
@@ -80,6 +80,7 @@ export async function openPgSide(
       cluster,
       hooks: around.hooks,
       check,
+      knowledge,
       scratch,
       skipsCancelProbe,
       commands: around.commands,
@@ -102,7 +103,7 @@ export async function openPgSide(
     }
   }
   const { unprotected } = around
-  const target = await open(spec.profile ?? 'generic', spec.cluster, { unprotected })
+  const target = await open(spec.profile ?? 'generic', spec.cluster, { check: { unprotected } })
   for (const detail of target.restrictions) around.onIncident(buildNote(spec.name, detail))
   return {
     target,
@@ -111,7 +112,11 @@ export async function openPgSide(
     duckdb: target.duckdb,
     // The profile is known by now, so the endpoint is not probed again.
     again: async () => ({
-      target: await open(target.profile, { ...spec.cluster, ...target.facts.topology }),
+      target: await open(
+        target.profile,
+        { ...spec.cluster, ...target.facts.topology },
+        { knowledge: target.knowledge },
+      ),
     }),
   }
 }

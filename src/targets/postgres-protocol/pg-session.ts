@@ -8,7 +8,7 @@ import {
 } from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
 import { type Delivery, type Statement, statement } from '../../core/statement.js'
-import type { Limits, ResponseWait, Session, Shell } from '../../core/target.js'
+import type { Limits, ResponseWait, Session, SessionLag, Shell } from '../../core/target.js'
 import { type ClusterSettings, markDeclaredRejection } from '../../core/topology.js'
 import { copyBytes } from '../../sql/copy-data.js'
 import { quoteString } from '../../sql/identifiers.js'
@@ -141,6 +141,10 @@ export class PgSession implements Session {
     return this.host.node
   }
 
+  get lag(): SessionLag | undefined {
+    return this.host.barrier
+  }
+
   get notices(): readonly string[] {
     return typeof this.host.link === 'string' ? [] : this.host.link.notices
   }
@@ -171,6 +175,7 @@ export class PgSession implements Session {
         sql: binder.bind(contained.sql),
         mayWrite,
         isConcurrent: limits.isConcurrent === true,
+        skipsWait: limits.skipsWait,
       },
       send,
     ) ?? send())

@@ -8,12 +8,20 @@ import type { FilesDirectory, SecretSource } from '../binder.js'
 import type { ContainmentRules } from '../containment/rules.js'
 import type { ProbeRetries } from '../profile/probe-retries.js'
 import type { EndpointCheck } from './check-endpoint.js'
+import type { ClusterLag } from './cluster/cluster-lag.js'
+import type { StateReader } from './cluster/state-reader.js'
 import type { ClusterLayout, ClusterNodes } from './cluster-nodes.js'
 import type { CopyGuard } from './copy-guard.js'
 import type { EmbeddedDuckDB } from './embedded-duckdb.js'
 import type { SqlHooks } from './hooks/sql-hooks.js'
 import type { CatchUp } from './pg-session.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
+
+/** What a command has learned about the time that a cluster's nodes take to agree. */
+export interface ClusterKnowledge {
+  readonly lag: ClusterLag
+  readonly states: StateReader
+}
 
 export interface PgTargetOptions {
   readonly name: string
@@ -39,6 +47,8 @@ export interface PgTargetOptions {
   /** Set for a shared endpoint, which is checked before anything is created there. */
   readonly check?: EndpointCheck
   readonly cluster?: ClusterSettings
+  /** That of another target on the same endpoints. */
+  readonly knowledge?: ClusterKnowledge
   readonly hooks?: SqlHooks
   /** The database that the user declared disposable. */
   readonly scratch?: string

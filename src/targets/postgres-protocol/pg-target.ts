@@ -26,6 +26,7 @@ import { Checkpointer, Checkpoints } from './checkpoints.js'
 import { DroppedScopes } from './cleanup/dropped-scopes.js'
 import { findLeftovers } from './cleanup/leftovers.js'
 import { buildPsqlRemovalCommand, buildPsqlShell } from './cleanup/psql.js'
+import { ClusterLag } from './cluster/cluster-lag.js'
 import { relocateScope } from './cluster/relocate.js'
 import { ReplicationSupport } from './cluster/replication-support.js'
 import { RetryPolicy } from './cluster/retry/retry-policy.js'
@@ -41,7 +42,7 @@ import { isServing } from './liveness.js'
 import { MAY_BE_REJECTED, type PgLink } from './pg-link.js'
 import { describeFailureReason, isFull, type PgNode } from './pg-node.js'
 import { type DiskSpace, PgSession, type PgSessionHost } from './pg-session.js'
-import type { OpenedOptions } from './pg-target-options.js'
+import type { ClusterKnowledge, OpenedOptions } from './pg-target-options.js'
 import { PrivateDatabase, type SessionConnection } from './private-database.js'
 import { NO_FILES } from './probe-node.js'
 import { describeRestrictions } from './restrictions.js'
@@ -89,6 +90,7 @@ type PgSessionStart = Pick<PgSessionHost, 'link' | 'isNotLetIn' | 'isBare'> & {
 export class PgTarget implements Target {
   readonly facts: TargetFacts
   readonly control: NodeControl | undefined
+  readonly knowledge: ClusterKnowledge
   /** Filled by close(): the problems that remain on the server. */
   readonly warnings: string[] = []
   private readonly checkpointers = new Map<PgNode, Checkpointer>()
@@ -97,7 +99,6 @@ export class PgTarget implements Target {
   private readonly schemas = new ScopeSchemas()
   private readonly nodes: ClusterNodes
   private readonly retries: RetryPolicy
-  private readonly states: StateReader
   private readonly replication: ReplicationSupport
 
   constructor(
@@ -109,8 +110,11 @@ export class PgTarget implements Target {
     this.nodes = new ClusterNodes(hosts, profile, layout)
     const nodes = this.nodes.all
     this.retries = new RetryPolicy(options.cluster)
-    this.states = new StateReader(profile, topology)
-    this.replication = new ReplicationSupport(this.nodes, options)
+    this.knowledge = options.knowledge ?? {
+      states: new StateReader(profile, topology),
+      lag: new ClusterLag(topology?.maxLagMs ?? 0),
+    }
+    this.replication = new ReplicationSupport(this.nodes, options, this.knowledge.lag)
     this.dropped = new DroppedScopes(profile, topology?.maxLagMs)
     // Marker tables stay until the end, and a node may miss the DROP of a probe.
     if (topology) this.dropped.dropAtEnd(probeName)
@@ -368,6 +372,7 @@ export class PgTarget implements Target {
 
   private async readStates(scope: Scope, options: StateOptions): Promise<readonly NodeState[]> {
     const { schema } = scope
+    const { states } = this.knowledge
     // The case's own sessions hold all the connections that such a server allows.
     if (options.tables && this.nodes.all.some(({ isNarrow }) => isNarrow)) return []
     const mayHaveMacros = this.scopes.get(schema)?.binder.mayHaveMacros ?? true
@@ -375,14 +380,16 @@ export class PgTarget implements Target {
     const database = this.scopes.get(schema)?.database
     if (database) {
       const reader = await database.openReader()
-      return reader ? this.states.read([reader], wanted) : []
+      return reader ? states.read([reader], wanted) : []
     }
     const servers = options.servers?.addresses.map((address) => this.nodes.createNodeAt(address))
-    if (servers) return this.states.readAndClose(servers, wanted)
-    await this.replication.awaitHome(scope)
-    const nodes = await this.nodes.having(scope)
-    for (const { address } of nodes) await this.options.catchUp?.wait(address)
-    return this.states.read(nodes, wanted)
+    if (servers) return states.readAndClose(servers, wanted)
+    const read = async () => {
+      const nodes = await this.nodes.having(scope)
+      for (const { address } of nodes) await this.options.catchUp?.wait(address)
+      return states.read(nodes, wanted)
+    }
+    return this.replication.compareNodes(scope, read, options)
   }
 
   async clean(scope: Scope): Promise<void> {

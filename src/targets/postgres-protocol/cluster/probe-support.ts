@@ -6,6 +6,7 @@ import type { PgSessionHost } from '../pg-session.js'
 import { ObjectBarrier } from './barrier/object-barrier.js'
 import { ObjectReader } from './barrier/object-reader.js'
 import { SessionBarrier } from './barrier/write-barrier.js'
+import { NodeLag } from './cluster-lag.js'
 import { CaseTransactions, SessionRetries } from './retry/session-retries.js'
 import { WaitLimit } from './wait-limit.js'
 
@@ -51,6 +52,6 @@ async function createBarrier(
     readers: topology.hasEntry ? nodes : [writer],
     nodes,
     limit: new WaitLimit(Math.min(topology.maxLagMs, PROBE_LAG_MS_MAX)),
-    lagging: new Set(),
+    lag: new NodeLag(),
   })
 }

@@ -1,3 +1,4 @@
+import type { StateOptions } from '../../../core/state.js'
 import type { Scope } from '../../../core/target.js'
 import { needsBarrier } from '../../../core/topology.js'
 import type { ClusterNodes } from '../cluster-nodes.js'
@@ -9,7 +10,7 @@ import { ObjectBarrier, type ObjectBarrierOptions } from './barrier/object-barri
 import { ObjectReader } from './barrier/object-reader.js'
 import { SessionBarrier } from './barrier/write-barrier.js'
 import { ALL_MACROS, EVERYTHING } from './barrier/written-objects.js'
-import { WaitLimit } from './wait-limit.js'
+import { type ClusterLag, NodeLag } from './cluster-lag.js'
 
 /** The two nodes of a case that has a `peer` session. */
 interface NodePair {
@@ -33,21 +34,12 @@ export class ReplicationSupport {
     { home: PgNode; barrier: MarkerBarrier | ObjectBarrier }
   >()
   private readonly pairs = new Map<string, NodePair>()
-  private readonly lagging = new Set<PgNode>()
-  /** A slow recovery must not shorten the waits of healthy cases. */
-  private readonly limits: Readonly<Record<'healthy' | 'recovering', WaitLimit>>
-  private readonly maxLagMs: number
 
   constructor(
     private readonly nodes: ClusterNodes,
     private readonly options: OpenedOptions,
-  ) {
-    this.maxLagMs = options.layout.topology?.maxLagMs ?? 0
-    this.limits = {
-      healthy: new WaitLimit(this.maxLagMs),
-      recovering: new WaitLimit(this.maxLagMs),
-    }
-  }
+    private readonly lag: ClusterLag,
+  ) {}
 
   /** Starts the barrier of a scope, and waits until its new schema is visible. */
   async begin({ schema, stoppedNodes }: Scope, home: PgNode): Promise<void> {
@@ -59,7 +51,7 @@ export class ReplicationSupport {
     for (const node of hasObjectHooks(this.options.hooks) ? [home] : options.readers)
       await options.limit.poll(async () => {
         const isMissing = await options.objects.lacksSchema(node)
-        if (isMissing) this.lagging.add(home)
+        if (isMissing) options.lag.record('late')
         return !isMissing
       }, home.settings.over)
   }
@@ -94,13 +86,15 @@ export class ReplicationSupport {
     const pair = this.pairs.get(schema)
     if (!pair || node === pair.current || (node !== pair.home && node !== pair.peer)) return
     const barrier = this.barriers.get(schema)?.barrier
+    const { writeCount } = pair
+    // The agreement of all nodes includes the node's own writes.
+    if (barrier instanceof ObjectBarrier && writeCount > pair.agreedCount) barrier.forget()
     await (this.markers.get(pair.current) ?? barrier)?.wait()
     pair.current = node
     const options = this.describeBarrier(schema, node, stoppedNodes)
-    const { writeCount } = pair
     if (writeCount > pair.agreedCount) {
       // Lag between two nodes does not mean that either is behind its own writes.
-      const agreement = new ObjectBarrier({ ...options, lagging: new Set() })
+      const agreement = new ObjectBarrier({ ...options, lag: new NodeLag() })
       agreement.recordWrite(pair.mayHaveMacros() ? [EVERYTHING, ALL_MACROS] : [EVERYTHING])
       await agreement.wait()
       pair.agreedCount = Math.max(pair.agreedCount, writeCount)
@@ -123,7 +117,7 @@ export class ReplicationSupport {
     this.barriers.set(schema, { home, barrier })
     barrier.reconfigure({
       ...this.describeBarrier(schema, home, away),
-      limit: this.limits.recovering,
+      limit: this.lag.limits.recovering,
     })
     barrier.recordWrite([EVERYTHING])
     await barrier.wait()
@@ -145,7 +139,35 @@ export class ReplicationSupport {
     const hasEntry = this.options.layout.topology?.hasEntry
     const isPeer = node === this.pairs.get(schema)?.peer && barrier instanceof ObjectBarrier
     const own = node === home || isPeer ? barrier : this.markers.get(node)
-    return own && new SessionBarrier(own, { hasClients, clientsWait: clientsWait || hasEntry })
+    const options = {
+      hasClients,
+      clientsWait: clientsWait || hasEntry,
+      alwaysWaits: this.alwaysWaits,
+    }
+    return own && new SessionBarrier(own, options)
+  }
+
+  /** Reads the state, which polls until all nodes agree. A node that has never lagged gets no other wait. */
+  async compareNodes<T>(
+    scope: Scope,
+    read: () => Promise<T>,
+    { tables, isLagWaitShort }: StateOptions,
+  ): Promise<T> {
+    const barrier = this.barriers.get(scope.schema)?.barrier
+    if (
+      isLagWaitShort ||
+      !(barrier instanceof ObjectBarrier && barrier.lag.isPrompt) ||
+      this.alwaysWaits
+    ) {
+      await this.awaitHome(scope)
+      return read()
+    }
+    const states = await read()
+    if (tables) return states
+    barrier.forget()
+    const pair = this.pairs.get(scope.schema)
+    if (pair) pair.agreedCount = pair.writeCount
+    return states
   }
 
   /** Returns a case's home once it shows every write that it has acknowledged. */
@@ -174,6 +196,12 @@ export class ReplicationSupport {
     return !!layout.topology && needsBarrier(layout.topology) && profile.capabilities.has('schemas')
   }
 
+  /** Only the agreement of all nodes shows afterward that a write has arrived, and these nodes need not agree. */
+  private get alwaysWaits(): boolean {
+    const { hasEntry, databases } = this.options.layout.topology ?? {}
+    return hasEntry || databases !== undefined || hasObjectHooks(this.options.hooks)
+  }
+
   /** PostgreSQL has one log by design. */
   private get isOrdered(): boolean {
     const { layout, profile } = this.options
@@ -195,8 +223,8 @@ export class ReplicationSupport {
       writer,
       readers: this.options.layout.topology?.hasEntry ? nodes : [writer],
       nodes,
-      limit: this.limits.healthy,
-      lagging: this.lagging,
+      limit: this.lag.limits.healthy,
+      lag: this.lag.of(writer),
     }
   }
 
@@ -213,7 +241,8 @@ export class ReplicationSupport {
     const hooks = this.createHooksFor(schema, async () => writer)
     if (hooks) this.markerHooks.push(hooks)
     const readers = layout.topology?.hasEntry ? this.nodes.all : [writer]
-    return new MarkerBarrier({ schema, writer, readers, hooks, maxLagMs: this.maxLagMs })
+    const { maxLagMs } = this.lag
+    return new MarkerBarrier({ schema, writer, readers, hooks, maxLagMs, lag: this.lag.of(writer) })
   }
 
   private createHooksFor(scope: string, findNode: () => Promise<PgNode>): ObjectHooks | undefined {

@@ -4,6 +4,7 @@ import { getFirstCell } from '../../../first-cell.js'
 import type { ObjectHooks } from '../../hooks/object-hooks.js'
 import type { PgNode } from '../../pg-node.js'
 import { pollUntil, spreadWaits } from '../../poll.js'
+import type { NodeLag } from '../cluster-lag.js'
 import type { WriteBarrier } from './write-barrier.js'
 
 /** The marker is written again after this many reads, because a buggy server may have lost it. */
@@ -16,6 +17,7 @@ interface BarrierOptions {
   /** The nodes that may serve the sessions of the writer's address. */
   readonly readers: readonly PgNode[]
   readonly maxLagMs: number
+  readonly lag: NodeLag
   readonly hooks: ObjectHooks | undefined
 }
 
@@ -24,7 +26,6 @@ interface BarrierOptions {
  * the writes, and waits until the readers have it.
  */
 export class MarkerBarrier implements WriteBarrier {
-  hasLagged = false
   private written = 0
   private visible = 0
   private hasTable = false
@@ -35,6 +36,14 @@ export class MarkerBarrier implements WriteBarrier {
 
   constructor(private readonly options: BarrierOptions) {
     this.table = `${quoteIdentifier(options.schema)}.marker`
+  }
+
+  get lag(): NodeLag {
+    return this.options.lag
+  }
+
+  get hasPending(): boolean {
+    return this.visible < this.written
   }
 
   recordWrite(): void {
@@ -80,8 +89,10 @@ export class MarkerBarrier implements WriteBarrier {
       return found.kind === 'unknown' || Number(getFirstCell(found)) >= position
     }
     const waitsMs = this.late.has(reader) ? [] : spreadWaits(this.options.maxLagMs)
-    if (await pollUntil(isCurrent, Boolean, waitsMs)) this.late.delete(reader)
+    const hasArrived = await pollUntil(isCurrent, Boolean, waitsMs)
+    if (hasArrived) this.late.delete(reader)
     else this.late.add(reader)
-    this.hasLagged ||= reads > 1
+    if (!hasArrived) this.lag.record('missing')
+    this.lag.record(reads > 1 ? 'late' : 'prompt')
   }
 }

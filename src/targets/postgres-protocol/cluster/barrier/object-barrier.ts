@@ -1,8 +1,9 @@
 import type { PgNode } from '../../pg-node.js'
+import type { NodeLag } from '../cluster-lag.js'
 import type { WaitLimit } from '../wait-limit.js'
 import { type ObjectReader, UNREADABLE } from './object-reader.js'
 import type { WriteBarrier } from './write-barrier.js'
-import type { WrittenObject } from './written-objects.js'
+import { summarizeObjects, type WrittenObject } from './written-objects.js'
 
 export interface ObjectBarrierOptions {
   readonly objects: ObjectReader
@@ -12,8 +13,8 @@ export interface ObjectBarrierOptions {
   /** All nodes that are up. One of them has applied each write by the time it is acknowledged. */
   readonly nodes: readonly PgNode[]
   readonly limit: WaitLimit
-  /** The writers whose readers were ever behind. It outlives the case. */
-  readonly lagging: Set<PgNode>
+  /** It outlives the case. */
+  readonly lag: NodeLag
 }
 
 /** An object's quick reading on each reader. */
@@ -40,8 +41,18 @@ export class ObjectBarrier implements WriteBarrier {
 
   constructor(private options: ObjectBarrierOptions) {}
 
-  get hasLagged(): boolean {
-    return this.options.lagging.has(this.options.writer)
+  get lag(): NodeLag {
+    return this.options.lag
+  }
+
+  get hasPending(): boolean {
+    return this.visible < this.written
+  }
+
+  /** Call it when all nodes have been compared, which takes as long as any wait. */
+  forget(): void {
+    this.pending.clear()
+    this.visible = this.written
   }
 
   /** Call it when a fault has changed which nodes are up. */
@@ -90,9 +101,12 @@ export class ObjectBarrier implements WriteBarrier {
 
   private async advance(): Promise<void> {
     const { written } = this
-    const writes = [...this.pending.values()]
+    const [prepared, others] = [true, false].map((isPrepared) =>
+      [...this.pending.values()].filter(({ before }) => isPrepared === (before !== undefined)),
+    ) as [PendingWrite[], PendingWrite[]]
+    const objects = summarizeObjects(others.map(({ object }) => object))
     this.pending.clear()
-    for (const write of writes) {
+    for (const write of [...prepared, ...objects.map((object) => ({ object }))]) {
       const after = await this.waitFor(write, this.options.readers)
       if (after && written === this.written) this.latest.set(write.object.key, after)
     }
@@ -104,10 +118,10 @@ export class ObjectBarrier implements WriteBarrier {
     { object, before }: PendingWrite,
     readers: readonly PgNode[],
   ): Promise<Readings | undefined> {
-    const { objects, writer, nodes, limit, lagging } = this.options
+    const { objects, writer, nodes, limit, lag } = this.options
     let after: Readings | undefined
     const seen = new Set<string>()
-    await limit.poll(async () => {
+    const hasArrived = await limit.poll(async () => {
       const now = before && (await this.readQuickly(object, readers))
       // Waiting does not help if a node is unreachable.
       if (now?.every((one, at) => !one || (one !== UNREADABLE && one !== before?.[at]))) after = now
@@ -116,7 +130,9 @@ export class ObjectBarrier implements WriteBarrier {
       seen.add(readers.map((reader) => all[nodes.indexOf(reader)]).join())
       return new Set(all.filter(Boolean)).size <= 1
     }, writer.settings.over)
-    if (seen.size > (after ? 0 : 1)) lagging.add(writer)
+    if (!hasArrived) lag.record('missing')
+    if (seen.size > (after ? 0 : 1)) lag.record('late')
+    else if (hasArrived) lag.record('prompt')
     return after
   }
 

@@ -1,14 +1,16 @@
 import { isSuccess, type Reply } from '../../../../core/outcome.js'
-import type { Limits, Scope } from '../../../../core/target.js'
+import type { Arrival, Limits, Scope, SessionLag } from '../../../../core/target.js'
 import { splitStatements } from '../../../../sql/split.js'
 import { isDml } from '../../../../sql/statement-classes.js'
 import { hasTransactionKeyword, statementKind } from '../../../../sql/statement-kind.js'
+import type { NodeLag } from '../cluster-lag.js'
 import { EVERYTHING, listAwaitedObjects, type WrittenObject } from './written-objects.js'
 
 /** Makes the writes that an address has acknowledged visible to its next statement. */
 export interface WriteBarrier {
-  /** Whether a reader was ever behind. */
-  readonly hasLagged: boolean
+  readonly lag: NodeLag
+  /** Whether some write has not been waited for. */
+  readonly hasPending: boolean
   /** Called before a commit that no other write runs beside. */
   prepare?(objects: readonly WrittenObject[]): Promise<void>
   /** Called after a commit. An object that may change in several steps is listed once for each. */
@@ -21,33 +23,69 @@ export interface BarrierStatement {
   readonly sql: string
   readonly mayWrite: boolean
   readonly isConcurrent: boolean
+  readonly skipsWait?: boolean
+}
+
+interface SessionOptions extends Pick<Scope, 'hasClients' | 'clientsWait'> {
+  /** Set if even a node that has never lagged must be waited for. */
+  readonly alwaysWaits?: boolean
 }
 
 /** Tells a barrier what one session commits. */
-export class SessionBarrier {
+export class SessionBarrier implements SessionLag {
+  mayBeStale = false
   /** What the open transaction has written, by key. Undefined outside a transaction. */
   private uncommitted: Map<string, WrittenObject> | undefined
+  private isInTransaction = false
   /** Some servers report 0 rows for every write. */
   private hasRowCounts = false
 
   constructor(
     private readonly barrier: WriteBarrier,
-    private readonly options: Pick<Scope, 'hasClients' | 'clientsWait'> = {},
+    private readonly options: SessionOptions = {},
   ) {}
 
   /** Sends a statement once the earlier commits are visible. */
   async around(
-    { sql, mayWrite, isConcurrent }: BarrierStatement,
+    { sql, mayWrite, isConcurrent, skipsWait }: BarrierStatement,
     send: () => Promise<Reply>,
   ): Promise<Reply> {
     const { barrier, options } = this
     // Waiting slows concurrent clients down, which can hide races.
-    const waits = !isConcurrent || options.clientsWait || barrier.hasLagged
-    if (waits) await barrier.wait()
+    const waits = !isConcurrent || options.clientsWait || barrier.lag.hasLagged
+    const isTrusted = skipsWait && !options.alwaysWaits && barrier.lag.isPrompt
+    if (waits && !isTrusted) await barrier.wait()
+    this.mayBeStale =
+      (this.mayBeStale && this.isInTransaction) || (!!isTrusted && barrier.hasPending)
+    const reply = await this.sendAndRecord({ sql, mayWrite }, send, {
+      waits,
+      prepares: !isConcurrent && !isTrusted,
+    })
+    this.isInTransaction = reply.status === 'T' || reply.status === 'E'
+    return reply
+  }
+
+  async catchUp(): Promise<Arrival> {
+    const { counts } = this.barrier.lag
+    const before = { ...counts }
+    await this.barrier.wait()
+    return (['missing', 'late'] as const).find((one) => counts[one] > before[one]) ?? 'prompt'
+  }
+
+  distrust(): void {
+    this.barrier.lag.record('late')
+  }
+
+  private async sendAndRecord(
+    { sql, mayWrite }: Pick<BarrierStatement, 'sql' | 'mayWrite'>,
+    send: () => Promise<Reply>,
+    { waits, prepares }: { readonly waits: boolean; readonly prepares: boolean },
+  ): Promise<Reply> {
+    const { barrier } = this
     if (!mayWrite) return send()
     const own = waits ? listAwaitedObjects(sql) : [EVERYTHING]
     const earlier = [...(this.uncommitted?.values() ?? [])]
-    if (!isConcurrent && (!this.uncommitted || hasTransactionKeyword(sql)))
+    if (prepares && (!this.uncommitted || hasTransactionKeyword(sql)))
       await barrier.prepare?.([...earlier, ...own])
     const reply = await send()
     const written = waits && this.changesNothing(sql, reply) ? [] : [...earlier, ...own]

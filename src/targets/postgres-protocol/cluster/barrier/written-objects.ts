@@ -20,6 +20,18 @@ function nameDefinition(type: string, name?: string): WrittenObject {
   return { kind: 'definition', type, name, key: `${type} ${name}` }
 }
 
+/** The whole state takes two queries, and each object one. */
+const SEPARATE_OBJECTS_MAX = 2
+
+/** Returns the objects, or the whole state if that is quicker to read. */
+export function summarizeObjects(objects: readonly WrittenObject[]): readonly WrittenObject[] {
+  if (objects.length <= SEPARATE_OBJECTS_MAX) return objects
+  const hasMacro = objects.some(
+    (one) => one.kind === 'definition' && /^(?:MACRO|FUNCTION)$/.test(one.type),
+  )
+  return hasMacro ? [EVERYTHING, ALL_MACROS] : [EVERYTHING]
+}
+
 /** Omits temporary objects, which only their own session can read, and the values of sequences. */
 export function listAwaitedObjects(sql: string): readonly WrittenObject[] {
   return splitStatements(sql).flatMap(({ text }) => {

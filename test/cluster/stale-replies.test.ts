@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest'
+import { createProject, toUrl, useAsyncCluster } from './project.js'
+
+const INSERTS = Array.from({ length: 40 }, (_, at) => `INSERT INTO t VALUES (${at});`)
+const LAST_WRITE = /^INSERT INTO \S+ VALUES \(99\)/
+const READ = /^SELECT a AS seen FROM/
+
+/** The first writes show that node 0 does not lag. The last one hides whatever became of the one before. */
+const buildScript = (middle = 'SELECT a AS seen FROM t;') => `-- goldeneye case 1
+-- @via 0
+CREATE TABLE t (a INT);
+${INSERTS.join('\n')}
+INSERT INTO t VALUES (99);
+${middle}
+DELETE FROM t WHERE a >= 99;
+`
+
+async function start(cluster: object = {}) {
+  const { hosts, options, received } = await useAsyncCluster({ leader: 1, isSynchronous: true })
+  const project = createProject(toUrl(hosts), { cluster: { maxLag: '3s', ...cluster } })
+  const replay = (code: number, middle?: string) =>
+    project.replay(buildScript(middle), code, '--reduce-budget 0')
+  /** Changes statements of the first execution only, so that every rerun passes. */
+  const rewriteOnce = (rewrite: (sql: string, node: number) => string) => {
+    let first: string | undefined
+    options.rewrite = (sql, node) => {
+      const scope = /goldeneye_\w+/.exec(sql)?.[0]
+      if (LAST_WRITE.test(sql)) first ??= scope
+      return first !== undefined && scope === first ? rewrite(sql, node) : sql
+    }
+  }
+  const count = (pattern: RegExp) => received.filter(({ sql }) => pattern.test(sql)).length
+  return { options, replay, rewriteOnce, count }
+}
+
+const hideLastWrite = (sql: string) => (READ.test(sql) ? `${sql} WHERE a < 99` : sql)
+const skipLastWrite = (sql: string) => (LAST_WRITE.test(sql) ? `${sql} LIMIT 0` : sql)
+
+test('a node that has never lagged is waited for only at first', async () => {
+  const { replay, count } = await start()
+  await replay(0)
+  expect(count(READ)).toBe(1)
+  expect(count(/^SELECT count\(\*\)::VARCHAR, /)).toBeLessThan(INSERTS.length / 2)
+})
+
+test.each([{}, { order: 'total' }])('a node may begin to lag later: %j', async (cluster) => {
+  const { options, replay, count } = await start({ ...cluster, maxLag: '5m' })
+  options.before = (sql) => {
+    if (!LAST_WRITE.test(sql)) return
+    const isFirst = count(LAST_WRITE) === 0
+    Object.assign(options, { lagMs: isFirst ? 1_000 : 0, isSynchronous: !isFirst })
+  }
+  await replay(0)
+})
+
+test.each([
+  'SELECT a AS seen FROM t;',
+  'BEGIN; INSERT INTO t VALUES (100); SELECT a AS seen FROM t WHERE a < 100; COMMIT;',
+])('a lag may end right after its stale read: %s', async (middle) => {
+  const { replay, rewriteOnce, count } = await start()
+  rewriteOnce((sql) => hideLastWrite(READ.test(sql) ? sql.replace(/ WHERE a < 100/, '') : sql))
+  await replay(0, middle)
+  expect(count(READ)).toBe(2)
+})
+
+test.each<[string, (sql: string, node: number) => string]>([
+  ['rows that the table never had', (sql) => (READ.test(sql) ? `${sql} WHERE a <> 7` : sql)],
+  ['an entry that the node skips', (sql, node) => (node === 0 ? skipLastWrite(sql) : sql)],
+  [
+    'a write that every node gets wrong, beside a stale read',
+    (sql) => (LAST_WRITE.test(sql) ? sql.replace('99', '100') : hideLastWrite(sql)),
+  ],
+  [
+    'an entry that another node skips, beside a stale read',
+    (sql, node) => (node === 2 ? skipLastWrite(sql) : hideLastWrite(sql)),
+  ],
+])('a passing rerun does not excuse %s', async (_, rewrite) => {
+  const { replay, rewriteOnce } = await start()
+  rewriteOnce(rewrite)
+  await replay(1)
+})
+
+test('a stale read is a finding if reads are declared local', async () => {
+  const { replay, rewriteOnce } = await start({ reads: 'local' })
+  rewriteOnce(hideLastWrite)
+  await replay(1)
+})
