@@ -4,7 +4,7 @@ import { listCombinations, type Plan } from '../src/core/plan.js'
 import type { WorkloadContext } from '../src/core/workload.js'
 import { getCaseList } from '../src/generate/combinations/sequence.js'
 import { selectWorkloads } from '../src/runner/registry.js'
-import { MAIN_WORKLOADS } from '../src/runner/time-shares.js'
+import { MAIN_WORKLOADS } from '../src/runner/tracks.js'
 
 export const README_PATH = 'README.md'
 

@@ -10,33 +10,30 @@ import {
   Schedule,
   type ScheduledCase,
 } from './schedule.js'
+import type { TimeShares } from './time-shares.js'
 import {
   CLUSTER_WORKLOADS,
   MAIN_WORKLOADS,
   RACING_WORKLOAD,
-  type TimeShares,
+  TRACKS,
   type Track,
   WRITE_COUNTING_WORKLOAD,
-} from './time-shares.js'
+} from './tracks.js'
 
 export type SmokeCheck = ReturnType<typeof numberSmokeChecks>[number]
-
-type WorkloadTrack = Exclude<Track, 'smoke'>
 
 interface AgendaOptions extends CaseSelection {
   readonly workloads: readonly Workload[]
   readonly smokeChecks?: readonly Plan[]
   readonly seed: bigint
   readonly budget: Budget
-  /** Set if the run may outlast its duration. */
-  readonly allowOvertime?: () => void
 }
 
 /** Workers run ahead of their track by at most this many postponed cases. */
 const POSTPONED_MAX = 8
 
 /** This many cases of each workload are generated ahead, so that the small ones can run first. */
-const SORTED_ROUNDS: Readonly<Record<WorkloadTrack, number>> = {
+const SORTED_ROUNDS: Readonly<Record<Track, number>> = {
   main: 2,
   other: 1,
   cluster: 1,
@@ -49,7 +46,7 @@ type MeasureCase = (one: ScheduledCase) => number
 const FAULT_WORKLOAD = 'failover'
 
 /** These cases have the most faults for their time. */
-const FAULT_OPENING: readonly WorkloadTrack[] = ['faults', 'walk']
+const FAULT_OPENING: readonly Track[] = ['faults', 'walk']
 
 /** The workloads that go first in their track, even if others have smaller cases. */
 const LEADING_WORKLOADS: readonly string[] = [RACING_WORKLOAD, WRITE_COUNTING_WORKLOAD]
@@ -72,45 +69,42 @@ function repeatFaultCases(workload: Workload): Workload {
   return workload.name === FAULT_WORKLOAD ? { ...workload, isShownOnce: undefined } : workload
 }
 
+function forEachTrack<T>(create: (track: Track) => T): Readonly<Record<Track, T>> {
+  return Object.fromEntries(TRACKS.map((track) => [track, create(track)])) as Record<Track, T>
+}
+
 /** The fields of a case that decide its track. */
 interface TrackedCase {
   readonly id: Pick<CaseId, 'workload'>
   readonly isWalk?: true
 }
 
-function trackOf(workload: string): Track {
+function trackOf(workload: string): Track | 'smoke' {
   if (workload === SMOKE_CHECK_WORKLOAD) return 'smoke'
   if (CLUSTER_WORKLOADS.includes(workload)) return 'cluster'
   return MAIN_WORKLOADS.includes(workload) ? 'main' : 'other'
 }
 
 /**
- * Decides which case runs next. With a time limit, the smoke checks run first, then with `--faults` a case of `failover` and a walk,
- * then on a cluster a case with racing writers, then the first case of each main workload, then the case that counts writes,
- * then the remaining basics, and then the tracks take turns by their share of the time. The walk gets the last quarter, as far as it has not had it. Without a time limit, every case runs anyway,
- * so the order is fixed: smoke checks, then the workloads in turn.
+ * Decides which case runs next. With a time limit, a run has a fixed opening: the smoke checks, with `--faults` a case of `failover`
+ * and a walk, on a cluster a case with racing writers, the first case of each main workload, the case that counts writes, and the
+ * remaining basics. Then the tracks take turns by their shares. Without a time limit, every case runs anyway, so the smoke checks
+ * are followed by the workloads in turn.
  */
 export class Agenda {
   /** The smoke checks that have not been taken yet. */
   readonly smokeChecks: SmokeCheck[]
   readonly smokeCheckCount: number
-  private readonly schedules: Readonly<Record<WorkloadTrack, Schedule>>
+  private readonly schedules: Readonly<Record<Track, Schedule>>
   /** The first cases of each track, smallest first. They are generated when the track starts. */
-  private readonly first: Partial<Record<WorkloadTrack, ScheduledCase[]>> = {}
-  private readonly countWorkloads: (track: WorkloadTrack) => number
+  private readonly first: Partial<Record<Track, ScheduledCase[]>> = {}
+  private readonly countWorkloads: (track: Track) => number
   /** The tracks of the cases that follow the smoke checks, whatever the shares say. */
-  private readonly opening: WorkloadTrack[]
+  private readonly opening: Track[]
   private readonly hasFaults: boolean
-  private readonly allowOvertime: (() => void) | undefined
-  /** Whether a walk has gone before some of the basics, which may then finish after the duration. */
-  hasDelayedBasics = false
-  private readonly postponed: Readonly<Record<WorkloadTrack, ScheduledCase[]>> = {
-    main: [],
-    other: [],
-    cluster: [],
-    walk: [],
-    faults: [],
-  }
+  /** The tracks that have workloads. */
+  private readonly tracks: readonly Track[]
+  private readonly postponed = forEachTrack((): ScheduledCase[] => [])
 
   constructor(
     options: AgendaOptions,
@@ -123,12 +117,11 @@ export class Agenda {
       .map((one) => (byTime?.isShort ? limitLargeToFirstCase(one) : one))
       .map((one) => (hasSeries ? repeatFaultCases(one) : one))
     this.hasFaults = context?.faults !== undefined
-    this.allowOvertime = options.allowOvertime
-    const isIn = (track: WorkloadTrack) => (one: Workload) =>
+    const isIn = (track: Track) => (one: Workload) =>
       track === 'walk'
         ? !!shares && !!context && getCaseList(one, context).drawLonger !== undefined
         : this.findSchedule({ id: { workload: one.name } }) === track
-    const schedule = (track: WorkloadTrack) =>
+    const schedule = (track: Track) =>
       new Schedule(workloads, seed, budget.cases, {
         shard,
         finished,
@@ -138,18 +131,13 @@ export class Agenda {
       })
     this.smokeChecks = numberSmokeChecks(smokeChecks, seed, options)
     this.smokeCheckCount = this.smokeChecks.length
-    this.schedules = {
-      main: schedule('main'),
-      other: schedule('other'),
-      cluster: schedule('cluster'),
-      walk: schedule('walk'),
-      faults: schedule('faults'),
-    }
+    this.schedules = forEachTrack(schedule)
     this.countWorkloads = (track) => workloads.filter(isIn(track)).length
+    this.tracks = TRACKS.filter((one) => this.countWorkloads(one) > 0)
     const usual = [RACING_WORKLOAD, ...MAIN_WORKLOADS, WRITE_COUNTING_WORKLOAD]
       .filter((name) => shares && workloads.some((one) => one.name === name))
       .map((workload) => this.findSchedule({ id: { workload } }))
-    const faulty = FAULT_OPENING.filter((track) => this.hasFaults && this.countWorkloads(track) > 0)
+    const faulty = FAULT_OPENING.filter((track) => this.hasFaults && this.tracks.includes(track))
     this.opening = [...faulty, ...usual]
   }
 
@@ -175,40 +163,48 @@ export class Agenda {
   take(measure: MeasureCase): ScheduledCase | SmokeCheck | undefined {
     if (this.isSmokeDue) return this.smokeChecks.shift()
     const basics = this.waitingBasics.map((one) => this.findSchedule(one))
-    const ranked = this.shares?.rankTracks(this.hasUntried) ?? (['other'] as const)
-    const overdue = this.isWalkOverdue ? (['walk'] as const) : []
-    for (const track of [...this.opening.splice(0, 1), ...overdue, ...basics, ...ranked]) {
+    for (const track of [...this.opening.splice(0, 1), ...basics, ...this.rankTracks()]) {
       const next =
-        track === 'smoke'
-          ? this.smokeChecks.shift()
-          : (this.postponed[track].shift() ?? this.takeFrom(track, measure))
-      if (!next) continue
-      if (overdue.length > 0 && track === 'walk' && basics.length > 0) {
-        this.hasDelayedBasics = true
-        this.allowOvertime?.()
-      }
-      return next
+        (track === 'other' && basics.length === 0 ? this.smokeChecks.shift() : undefined) ??
+        this.postponed[track].shift() ??
+        this.takeFrom(track, measure)
+      if (next) return next
     }
-    return undefined
+    return this.smokeChecks.shift()
   }
 
-  /** On a slow server, the walk goes before the last basics, but only if those can finish afterward. */
+  private rankTracks(): readonly Track[] {
+    if (!this.shares) return ['other']
+    const hasSmoke = this.smokeChecks.length > 0
+    const tracks = TRACKS.filter(
+      (one) => this.tracks.includes(one) || (hasSmoke && one === 'other'),
+    )
+    const ranked = [...(this.isWalkOverdue ? (['walk'] as const) : []), ...this.shares.rank(tracks)]
+    // A workload's first case is worth more than another case of a cluster workload.
+    const isClusterLast = this.hasUntried('other') && !this.hasUntried('cluster')
+    return isClusterLast ? [...ranked.filter((one) => one !== 'cluster'), 'cluster'] : ranked
+  }
+
   private get isWalkOverdue(): boolean {
-    const mayDelayBasics = this.allowOvertime !== undefined && !this.hasFaults
-    return !!this.shares?.isWalkOverdue && (mayDelayBasics || this.waitingBasics.length === 0)
+    return this.tracks.includes('walk') && this.shares?.isWalkOverdue === true
   }
 
-  /** Whether a series must end early, so that the basics still fit into the run. */
+  /** Whether basics are left, or the walk has not had its share because they took so long. */
+  get isUnfinished(): boolean {
+    return this.waitingBasics.length > 0 || this.isWalkOverdue
+  }
+
+  /** Whether a series must end, after half of the run, so that the basics still fit into the run. */
   endsSeries(elapsedMs: number): boolean {
-    return this.shares?.areBasicsDue(elapsedMs) === true && this.waitingBasics.length > 0
+    return elapsedMs >= (this.shares?.durationMs ?? Infinity) / 2 && this.waitingBasics.length > 0
   }
 
-  findTrack({ id, isWalk }: TrackedCase): Track {
+  findTrack({ id, isWalk }: TrackedCase): Track | 'smoke' {
     if (this.hasFaults && id.workload === FAULT_WORKLOAD) return 'faults'
     return isWalk ? 'walk' : trackOf(id.workload)
   }
 
-  private readonly hasUntried = (track: WorkloadTrack): boolean =>
+  private readonly hasUntried = (track: Track): boolean =>
     (this.first[track]?.length ?? this.countWorkloads(track)) > 0 ||
     this.postponed[track].some((one) => one.id.index === 0)
 
@@ -217,16 +213,17 @@ export class Agenda {
     const track = this.findSchedule(first)
     // Among the first cases, a large one must not overtake a small one that has to run alone.
     const postponedMax = this.first[track]?.length ? 1 : POSTPONED_MAX
-    if (this.isOpening || this.postponed[track].length >= postponedMax) return undefined
-    // Nor may another case overtake the last basics.
-    if (this.waitingBasics.length > 0 && this.schedules[track].waitingBasics.length === 0)
+    const hasBasics = this.schedules[track].waitingBasics.length > 0
+    if (this.isOpening || (!hasBasics && this.postponed[track].length >= postponedMax))
       return undefined
+    // Nor may another case overtake the last basics.
+    if (this.waitingBasics.length > 0 && !hasBasics) return undefined
     // A short run has time for a few walks, and those that may share the server would displace the other kinds.
     if (track === 'walk' && this.shares?.isShort) return undefined
     return this.takeFrom(track, measure)
   }
 
-  private takeFrom(track: WorkloadTrack, measure: MeasureCase): ScheduledCase | undefined {
+  private takeFrom(track: Track, measure: MeasureCase): ScheduledCase | undefined {
     // The basics are in order of value.
     const isSorted = this.shares && this.schedules[track].waitingBasics.length === 0
     const count = isSorted ? this.countWorkloads(track) * SORTED_ROUNDS[track] : 0
@@ -239,7 +236,7 @@ export class Agenda {
     this.postponed[this.findSchedule(one)].push(one)
   }
 
-  private findSchedule(one: TrackedCase): WorkloadTrack {
+  private findSchedule(one: TrackedCase): Track {
     const track = this.findTrack(one)
     return this.shares && track !== 'smoke' ? track : 'other'
   }

@@ -212,18 +212,16 @@ class Campaign {
       (id, trial) => this.caseLog.reportRerun(id, trial),
     )
     const { findings, masked, agenda, shares, startedMs } = this
-    this.triage = new TriageTurns({ findings, masked, agenda, shares, startedMs, options })
     this.caseJudge = options.createJudge?.(sides, { ...options, signal: stop })
-    const { starter, caseJudge } = this
-    this.limits = new RunLimits({
+    const limits = new RunLimits({
       findings,
       agenda,
-      shares,
-      starter,
-      caseJudge,
+      caseJudge: this.caseJudge,
       options,
       startedMs,
     })
+    this.limits = limits
+    this.triage = new TriageTurns({ findings, masked, agenda, shares, limits, options })
     if (own) own.known = this.known
     if (own && !this.caseJudge) own.onLost = (lost) => this.findings.lost(lost)
   }
@@ -246,21 +244,20 @@ class Campaign {
         isDue: () => {
           const isSettled = findings.waitingCount === 0 && !findings.hasLeftover
           if (isSettled && !this.caseLog.hasEarlierMismatches) this.log.settled()
-          this.limits.update()
           return this.triage.isDue()
         },
         next: async (isLastTask) => {
           // Triage may repeat a fault. If no case is left, those that wait may still give it work.
-          if (
-            isLastTask ? !this.triage.hasWork || this.limits.hasWrongData : findings.mayInjectFault
-          )
+          if (isLastTask ? !this.triage.hasWork || this.mayShowMore : findings.mayInjectFault)
             await this.starter.waiting?.resumeAll()
           return this.triage.runNext(isLastTask)
         },
         // While the run has no finding, the verdict depends on whether a waiting mismatch is known.
         mayOverrun: (limit) =>
           limit === TIME_IS_UP &&
-          ((findings.count === 0 && this.triage.hasWork) || this.limits.needsOvertime) &&
+          ((findings.count === 0 && this.triage.hasWork) ||
+            this.limits.needsOvertime ||
+            this.mayShowMore) &&
           !options.stop.aborted,
       },
       findLimit: () => this.limits.find(),
@@ -279,6 +276,11 @@ class Campaign {
     this.caseLog.reportSkippedChecks(this.agenda)
     this.caseLog.reportMaskedSteps(this.masked.untestedCount)
     return this.frozen ? this.toRunEnd(this.frozen) : end
+  }
+
+  /** A case that waits for its nodes to agree may be about to show wrong data. */
+  private get mayShowMore(): boolean {
+    return this.options.allowOvertime !== undefined && this.starter.waiting?.waitsForNodes === true
   }
 
   /** A case that is cut off has had no time to run again without the features that the server lacks. */
@@ -333,6 +335,7 @@ class Campaign {
           hasMishandledBatches(run.part.trial.evidence) ||
           this.variations.mayMaskBasics(run.part)
         ),
+      isIncomplete: (run) => run !== WAITING && !hasMismatch(run.part.trial),
       reportPassing: (planned, run) => {
         if (run === WAITING) return
         this.findings.upstream.consider(run.part.trial, planned.id)

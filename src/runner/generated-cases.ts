@@ -13,15 +13,13 @@ import type { TimeShares } from './time-shares.js'
 export type PlannedCase = { readonly id: CaseId; readonly isWalk?: true } & VariedCase &
   ReturnType<KnownDifferences['withoutKnownReads']>
 
-/** The number of workers is reconsidered between turns, so a turn takes no new case after this time. */
-const TURN_MS_MAX = 5_000
-/** Workers are idle while a turn ends, so a fixed number of them gets longer turns. */
-const FIXED_TURN_MS_MAX = 30_000
+/** A turn takes no new case after this time, because cases that must run alone wait for its end. */
+const TURN_MS_MAX = 30_000
 
 /** Concurrent clients and bulk data are not visible in a plan's steps, and count as this many. */
 const LARGE_CASE_STEPS = 10_000
 
-type GeneratorSettings = Pick<CampaignSettings, 'seed' | 'context' | 'nowMs' | 'workers'> & {
+type GeneratorSettings = Pick<CampaignSettings, 'seed' | 'context' | 'nowMs'> & {
   readonly known: KnownDifferences
   readonly clock: TriageClock
   readonly variations: RunVariations
@@ -52,12 +50,12 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   }
 
   async chargeTurn(first: PlannedCase, turn: () => Promise<void>): Promise<void> {
-    const { nowMs, clock, workers } = this.settings
+    const { nowMs, clock } = this.settings
     const [startedMs, triagedMs] = [nowMs(), clock.spentMs]
-    const turnMsMax = workers?.isAutomatic === false ? FIXED_TURN_MS_MAX : TURN_MS_MAX
-    this.turnEndMs =
-      startedMs +
-      Math.min(turnMsMax, this.shares?.limitTurn(this.agenda.findTrack(first)) ?? Infinity)
+    // Workers are idle while a turn ends, and no other track may go before the basics anyway.
+    const isShared =
+      this.shares && (this.agenda.waitingBasics.length === 0 || isSmokeCheck(first.id.workload))
+    this.turnEndMs = startedMs + Math.min(TURN_MS_MAX, isShared ? this.shares.turnMs : Infinity)
     await turn()
     this.shares?.charge(
       this.agenda.findTrack(first),

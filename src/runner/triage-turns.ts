@@ -2,6 +2,7 @@ import type { Findings } from '../triage/findings.js'
 import type { Agenda } from './agenda.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import type { MaskedSteps } from './masked-steps.js'
+import type { RunLimits } from './run-limits.js'
 import type { TimeShares } from './time-shares.js'
 
 interface CampaignParts {
@@ -10,8 +11,8 @@ interface CampaignParts {
   readonly agenda: Agenda
   /** Undefined if the run has no time limit. */
   readonly shares: TimeShares | undefined
-  readonly options: Pick<CampaignSettings, 'budget' | 'nowMs'>
-  readonly startedMs: number
+  readonly limits: RunLimits
+  readonly options: Pick<CampaignSettings, 'budget'>
 }
 
 /** Decides when triage goes before the next case, and what it does then. */
@@ -37,7 +38,7 @@ export class TriageTurns {
   }
 
   isDue(): boolean {
-    const { findings, options, shares, agenda } = this.campaign
+    const { findings, options, shares, agenda, limits } = this.campaign
     if (!this.hasWork) return false
     if (findings.hasBacklog) return true
     // A severe mismatch may come from a later smoke check, and should be reported before a minor one.
@@ -45,16 +46,15 @@ export class TriageTurns {
     if (options.budget.maxFindings !== undefined && isReady && findings.waitingCount > 0)
       return true
     if (!shares) return agenda.smokeChecks.length === 0
-    const elapsedMs = options.nowMs() - this.campaign.startedMs
-    if (agenda.isOpening || (agenda.waitingBasics.length > 0 && !shares.isAboutToEnd(elapsedMs)))
-      return false
-    if (findings.hasNewData && shares.hasTimeForData(findings.triagedMs)) return true
-    return shares.isTriageDue(elapsedMs, findings.triagedMs)
+    const { elapsedMs } = limits
+    const isLastChance = shares.isAboutToEnd(elapsedMs) && !limits.isStretching
+    if (agenda.isOpening || (agenda.waitingBasics.length > 0 && !isLastChance)) return false
+    return shares.isTriageDue(elapsedMs, findings.triagedMs, findings.hasNewData)
   }
 
   private get isOvertime(): boolean {
-    const { options, startedMs } = this.campaign
-    return options.nowMs() - startedMs >= (options.budget.durationMs ?? Infinity)
+    const { options, limits } = this.campaign
+    return limits.elapsedMs >= (options.budget.durationMs ?? Infinity)
   }
 
   private get reductionLimitMs(): number | undefined {

@@ -40,8 +40,8 @@ export class WaitingCases {
 
   constructor(private readonly getUsualLimitMs: (statement: Statement) => number) {}
 
-  get isEmpty(): boolean {
-    return this.waiting.length === 0
+  get waitsForNodes(): boolean {
+    return this.count('nodes') > 0
   }
 
   /** Resolves when the case has ended, or has been set aside. */

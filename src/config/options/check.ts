@@ -82,7 +82,7 @@ export const CHECK = {
         },
       }),
       '--workers <n>': {
-        description: 'check this many cases concurrently (default: automatic, 1 to 16)',
+        description: 'run this many cases concurrently (default: automatic, 1 to 16)',
         type: campaignCountType(WORKERS_MAX),
       },
       Recording: '',

@@ -16,11 +16,13 @@ const BUSY_WORKERS_MAX = 4
 /** The cases mostly wait if this many cores are idle, and a multiple of the workers would keep this process at most so busy. */
 const WAITING_IDLE_CORES_MIN = 1
 const WAITING_LOAD_MAX = 0.5
-const WAITING_GROWTHS = [4, 2]
+const GROWTH_MAX = 4
 /** The connections of a worker to one node: the sessions of a case, and one for internal statements. */
 const CONNECTIONS_PER_WORKER = 5
 /** How long cases must pass before the first worker is added, and between later ones. */
 const SAMPLE_MS = 3_000
+/** While the number may still grow, a turn takes no new case after this time. */
+const UNSETTLED_TURN_MS = 5_000
 /** Another worker needs at least this many idle cores on this machine. */
 const IDLE_CORES_MIN = 0.5
 /** All workers share this process's one thread, so its expected load must stay below this fraction. */
@@ -69,9 +71,10 @@ export class AutomaticWorkers implements Workers {
   count = 1
   /** The most workers that have run at once. */
   mostUsed = 1
-  private max = WORKERS_MAX
+  private max: number
   private sampleMs = SAMPLE_MS
   private load = NO_LOAD
+  private measuringSinceMs = Infinity
 
   /**
    * `countConnections` returns how many of the wanted connections the server accepts at the same time.
@@ -81,7 +84,14 @@ export class AutomaticWorkers implements Workers {
     private readonly open: (count: number) => Promise<readonly Sides[]>,
     private readonly countConnections: ((wanted: number) => Promise<number>) | undefined,
     private readonly readLoad: () => LoadSample = readMachineLoad,
-  ) {}
+  ) {
+    this.max = countConnections ? WORKERS_MAX : BUSY_WORKERS_MAX
+  }
+
+  get isDueToChange(): boolean {
+    if (this.count >= this.max) return false
+    return this.readLoad().elapsedMs - this.measuringSinceMs >= UNSETTLED_TURN_MS
+  }
 
   async openLanes(): Promise<readonly Sides[]> {
     try {
@@ -99,7 +109,10 @@ export class AutomaticWorkers implements Workers {
 
   async measure(work: () => Promise<void>): Promise<void> {
     const before = this.readLoad()
-    await work()
+    this.measuringSinceMs = before.elapsedMs
+    await work().finally(() => {
+      this.measuringSinceMs = Infinity
+    })
     const after = this.readLoad()
     const add = (key: keyof LoadSample): number => this.load[key] + after[key] - before[key]
     this.load = { elapsedMs: add('elapsedMs'), ownMs: add('ownMs'), idleMs: add('idleMs') }
@@ -117,8 +130,7 @@ export class AutomaticWorkers implements Workers {
   private async limitToServer(count: number): Promise<void> {
     const wanted = count * CONNECTIONS_PER_WORKER
     const accepted = await this.countConnections?.(wanted)
-    if (accepted === undefined) this.max = BUSY_WORKERS_MAX
-    else if (accepted < wanted)
+    if (accepted !== undefined && accepted < wanted)
       this.max = Math.max(this.count, Math.floor(accepted / 2 / CONNECTIONS_PER_WORKER))
   }
 
@@ -131,8 +143,8 @@ export class AutomaticWorkers implements Workers {
   private chooseCount(): number {
     const { count, load } = this
     const [ownLoad, idleCores] = [load.ownMs / load.elapsedMs, load.idleMs / load.elapsedMs]
-    const growth = WAITING_GROWTHS.find((factor) => ownLoad * factor <= WAITING_LOAD_MAX)
-    if (growth && idleCores >= WAITING_IDLE_CORES_MIN) return count * growth
+    const growth = Math.min(GROWTH_MAX, Math.floor(WAITING_LOAD_MAX / ownLoad))
+    if (growth > 1 && idleCores >= WAITING_IDLE_CORES_MIN) return count * growth
     const hasRoom = idleCores >= IDLE_CORES_MIN && (ownLoad * (count + 1)) / count <= OWN_LOAD_MAX
     return hasRoom && count < BUSY_WORKERS_MAX ? count + 1 : count
   }

@@ -51,6 +51,8 @@ export interface Concurrency<Case, Run> {
   /** Executes a case on a worker's own sides. If it returns undefined, the case runs again alone. */
   execute(one: Case, sides: Sides): Promise<Run | undefined>
   isPassing(run: Run): boolean
+  /** Whether a run that did not pass has no failure, and only needs more executions. It does not end the turn. */
+  isIncomplete?(run: Run): boolean
   /** Logs a passing case. Other cases may still be running, so this must not use the targets. */
   reportPassing(one: Case, run: Run): void
   onRunning(running: readonly Case[]): void

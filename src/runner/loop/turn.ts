@@ -56,7 +56,7 @@ export class Turn<Case, Run> {
   ): TakenCase<Case, Run> | undefined {
     const exclusiveMax = EXCLUSIVE_PER_WORKER_MAX * concurrency.workers.count
     while (!this.hasFailure && this.exclusiveCount < exclusiveMax && !this.mustStop()) {
-      const one = concurrency.takeAlong(first)
+      const one = concurrency.workers.isDueToChange ? undefined : concurrency.takeAlong(first)
       if (one === undefined) break
       const taken = this.take(one)
       if (concurrency.mayShare(one)) return taken
@@ -82,7 +82,9 @@ export class Turn<Case, Run> {
         concurrency.onRunning([...running.add(taken.one)])
         taken.run = await concurrency.execute(taken.one, sides)
         running.delete(taken.one)
-        this.hasFailure ||= taken.run === undefined || !concurrency.isPassing(taken.run)
+        const { run } = taken
+        if (run === undefined) this.hasFailure = true
+        else this.hasFailure ||= !concurrency.isPassing(run) && !concurrency.isIncomplete?.(run)
         this.reportLeadingCases(concurrency)
       }),
     )

@@ -5,6 +5,8 @@ export interface Workers {
   readonly count: number
   /** Whether goldeneye chooses the count. The user may then not have made room for the connections. */
   readonly isAutomatic: boolean
+  /** Whether the measured work should end, so that the count can change. */
+  readonly isDueToChange: boolean
   /** Returns one pair of sides per worker. */
   openLanes(): Promise<readonly Sides[]>
   /** Runs cases that may share the targets, and learns from the load whether more workers would help. */
@@ -21,6 +23,7 @@ export function createFixedWorkers(
   return {
     count,
     isAutomatic: false,
+    isDueToChange: false,
     openLanes: () => open(count),
     measure: (work) => work(),
     backOff: () => undefined,

@@ -5,7 +5,7 @@ import { type Plan, statementAt } from '../../../src/core/plan.js'
 import { executeOnTarget } from '../../../src/execute/both-sides/one-side.js'
 import { getCaseList } from '../../../src/generate/combinations/sequence.js'
 import { selectWorkloads } from '../../../src/runner/registry.js'
-import { MAIN_WORKLOADS } from '../../../src/runner/time-shares.js'
+import { MAIN_WORKLOADS } from '../../../src/runner/tracks.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { EVERYTHING } from '../../unit/workloads/samples.js'
 

@@ -19,7 +19,7 @@ import { VARIATION_GROUPS, VARIATIONS } from '../../../src/generate/variations/t
 import { classifyStatement } from '../../../src/generate/variations/variation.js'
 import { varyPlan } from '../../../src/generate/variations/vary.js'
 import { selectWorkloads } from '../../../src/runner/registry.js'
-import { MAIN_WORKLOADS } from '../../../src/runner/time-shares.js'
+import { MAIN_WORKLOADS } from '../../../src/runner/tracks.js'
 import { applySpelling, respellSql } from '../../../src/sql/spelling.js'
 import { statementKind } from '../../../src/sql/statement-kind.js'
 import { DRIVERS, loadRecording } from '../../../workloads/drivers/recordings.js'

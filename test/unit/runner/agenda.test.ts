@@ -4,13 +4,15 @@ import { dropUselessLists, getCaseList } from '../../../src/generate/combination
 import { planOfCase } from '../../../src/generate/sample.js'
 import { Agenda } from '../../../src/runner/agenda.js'
 import { WORKLOADS } from '../../../src/runner/registry.js'
+import { RunLimits } from '../../../src/runner/run-limits.js'
 import {
   buildCaseKey,
   countOpeningCases,
   Schedule,
   type Shard,
 } from '../../../src/runner/schedule.js'
-import { MAIN_WORKLOADS, TimeShares } from '../../../src/runner/time-shares.js'
+import { TimeShares } from '../../../src/runner/time-shares.js'
+import { MAIN_WORKLOADS } from '../../../src/runner/tracks.js'
 import { TriageTurns } from '../../../src/runner/triage-turns.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 import { EVERYTHING } from '../workloads/samples.js'
@@ -66,20 +68,17 @@ test('the faults that the user named go first, although their case is large', ()
 
 test('triage waits for the basics, unless the run is about to end', () => {
   const shares = new TimeShares(60_000)
-  const isDue = (elapsedMs: number, waitingBasics: readonly unknown[]) =>
+  const isDue = (elapsedMs: number, waitingBasics: readonly unknown[], isStretching = false) =>
     new TriageTurns({
       findings: { waitingCount: 1, triagedMs: 0 },
       masked: { waitingCount: 0 },
       agenda: { smokeChecks: [], waitingBasics },
-      options: { budget: {}, nowMs: () => elapsedMs },
+      options: { budget: {} },
+      limits: { elapsedMs, isStretching },
       shares,
-      startedMs: 0,
     } as never).isDue()
-  expect([isDue(30_000, []), isDue(30_000, BASICS), isDue(55_000, BASICS)]).toEqual([
-    true,
-    false,
-    true,
-  ])
+  expect([isDue(30_000, []), isDue(55_000, BASICS)]).toEqual([true, true])
+  expect([isDue(30_000, BASICS), isDue(55_000, BASICS, true)]).toEqual([false, false])
 })
 
 test('the walk gets a quarter of a timed run, and no case is taken twice', () => {
@@ -98,26 +97,50 @@ test('the walk gets a quarter of a timed run, and no case is taken twice', () =>
   expect(new Set(taken.map(({ id }) => buildCaseKey(id))).size).toBe(taken.length)
 })
 
-test.each([
-  ['goes before the last basics if the run may take longer', true, 15],
-  ['waits for the basics if the duration is fixed', false, 0],
-])('on a slow server, the walk %s', (_, hasOvertime, walkCount) => {
+/** Simulates a default run whose smoke checks took 30 s. Returns the tracks of its cases. */
+function runOnSlowServer(caseMs: number, hasOvertime: boolean) {
   const budget = { durationMs: 60_000 }
   const shares = new TimeShares(budget.durationMs)
-  const extensions: true[] = []
-  const allowOvertime = hasOvertime ? () => extensions.push(true) : undefined
-  const options = { workloads: SELECTED, seed: 1n, budget, context: EVERYTHING, allowOvertime }
-  const agenda = new Agenda(options, shares)
+  const agenda = new Agenda({ workloads: SELECTED, seed: 1n, budget, context: EVERYTHING }, shares)
+  let [nowMs, isExtended] = [30_000, false]
+  shares.charge('smoke', nowMs)
+  const allowOvertime = () => {
+    isExtended = true
+  }
+  const limits = new RunLimits({
+    findings: { count: 0 },
+    agenda,
+    options: {
+      budget,
+      context: EVERYTHING,
+      nowMs: () => nowMs,
+      ...(hasOvertime && { allowOvertime }),
+    },
+    startedMs: 0,
+  } as never)
   const tracks = []
-  shares.charge('smoke', 30_000)
-  while (agenda.waitingBasics.length > 0) {
+  for (; limits.find() === undefined; nowMs += caseMs) {
     const track = agenda.findTrack(agenda.take(() => 1) ?? expect.unreachable())
     tracks.push(track)
-    shares.charge(track, 1_000)
+    shares.charge(track, caseMs)
   }
-  expect(tracks.indexOf('walk')).toBe(hasOvertime ? 15 : -1)
-  expect(tracks.filter((one) => one === 'walk')).toHaveLength(walkCount)
-  expect([extensions.length > 0, agenda.hasDelayedBasics]).toEqual([hasOvertime, hasOvertime])
+  const walks = tracks.filter((one) => one === 'walk').length
+  return { endMs: nowMs, basicsLeft: agenda.waitingBasics.length, walks, isExtended }
+}
+
+test('on a slow server, the default duration stretches until the basics and the walk are done', () => {
+  const run = runOnSlowServer(1_000, true)
+  expect(run).toMatchObject({ basicsLeft: 0, walks: 15, isExtended: true })
+  expect(run.endMs).toBe(30_000 + (BASICS.length + 2 + 15) * 1_000)
+  expect(runOnSlowServer(5_000, true)).toMatchObject({ endMs: 120_000, walks: 0 })
+})
+
+test('a duration that the user gave does not stretch', () => {
+  expect(runOnSlowServer(1_000, false)).toMatchObject({
+    endMs: 60_000,
+    walks: 0,
+    isExtended: false,
+  })
 })
 
 test.each([

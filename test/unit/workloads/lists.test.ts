@@ -14,7 +14,7 @@ import { cross, type Entry, listEntries } from '../../../src/generate/combinatio
 import { dropUselessLists, getCaseList } from '../../../src/generate/combinations/sequence.js'
 import { planOfCase } from '../../../src/generate/sample.js'
 import { selectWorkloads, WORKLOADS } from '../../../src/runner/registry.js'
-import { MAIN_WORKLOADS } from '../../../src/runner/time-shares.js'
+import { MAIN_WORKLOADS } from '../../../src/runner/tracks.js'
 import { splitStatements } from '../../../src/sql/split.js'
 import { OPERATIONS } from '../../../workloads/ducklake-metadata/operations/all.js'
 import { buildSmokeChecks } from '../../../workloads/smoke/smoke-checks.js'

@@ -61,6 +61,12 @@ export class CaseRecorder {
     const run = needsDeterminismCheck ? await dropNondeterministic(raw, this.context) : raw
     if (needsDeterminismCheck)
       this.isDeterministic = !hasNondeterministicResults(run.trial.evidence)
+    this.addDetermined(run)
+    return run.results
+  }
+
+  /** Adds a run whose wrong rows, if it has any, are known to be deterministic. */
+  addDetermined(run: CheckedRun): void {
     const recorded = {
       checks: summarizeResults(run.results),
       accepted: listAcceptedMismatches(run, this.context.sides.profile),
@@ -69,7 +75,6 @@ export class CaseRecorder {
     }
     this.runs.push(recorded)
     this.onRun?.(recorded)
-    return run.results
   }
 
   async repeatUntil(runs: number): Promise<void> {

@@ -1,14 +1,11 @@
-import { Interrupted } from '../../../core/errors.js'
 import type { Evidence } from '../../../core/history.js'
 import { endsSession } from '../../../core/history.js'
 import type { Plan } from '../../../core/plan.js'
 import { ServerWatch } from '../../../execute/both-sides/controls/server-watch.js'
 import type { CountedReason, EventBody } from '../../../report/events.js'
-import { formatDuration } from '../../../report/numbers.js'
 import { hasMishandledBatches, splitBatches } from '../../../runner/cases/single-statements.js'
 import { listSuiteBasics } from '../../../runner/events/basics-events.js'
 import { buildCaseFinishedEvent } from '../../../runner/events/case-events.js'
-import { runPipeline } from '../../../runner/loop/run-loop.js'
 import { Refusals } from '../../../runner/refusals/refusals.js'
 import { SupportedTrials } from '../../../runner/refusals/supported-trials.js'
 import { buildRestOfCase, FILE_PARTS_MAX } from '../../../triage/confirm/rest-of-case.js'
@@ -25,6 +22,7 @@ import { findPassingParts } from './passing-parts.js'
 import { PlannedForms } from './planned-forms.js'
 import { CaseRecorder, type RecordedRun, STABLE_RUNS } from './record-case.js'
 import type { RecordingJournal, StartedCase, StartedPart } from './recording-journal.js'
+import { repeatOnWorkers, runPass } from './recording-pass.js'
 import { type CheckContext, type CheckedRun, runChecks, toCheckedRun } from './run-checks.js'
 import type { RecordedCase, SuiteCase } from './suite/suite-folder.js'
 import { isUnrecorded, markUnrecorded } from './unrecorded.js'
@@ -78,13 +76,17 @@ export async function recordSuite(
       started.push({ ...part, recorder: new CaseRecorder(part.plan, on, [...part.runs], onRun) })
     }
   })
-  for (let run = 2; run <= runs; run += 1)
-    await runPass(
-      started,
-      { pass: `run ${run} of ${runs}`, later: runs - run },
-      context,
-      ({ recorder }) => recorder.repeatUntil(run),
+  for (let run = 2; run <= runs; run += 1) {
+    const pass = {
+      pass: `run ${run} of ${runs}`,
+      later: runs - run,
+      workers: repeatOnWorkers(run, context),
+    }
+    await runPass(started, pass, context, ({ recorder }, hasDiffered) =>
+      // The run that differed under load is not recorded, so the case gets another chance to vary.
+      recorder.repeatUntil(hasDiffered ? run + 1 : run),
     )
+  }
   const instability = new Instability()
   for (const { recorder } of started) instability.add(recorder.combine())
   const accepted = new AcceptedFailures()
@@ -114,35 +116,6 @@ export async function recordSuite(
   )
   emit(accepted.toEvent())
   return recorded
-}
-
-interface Pass {
-  readonly pass: string
-  /** The number of passes over the same cases that follow it. */
-  readonly later?: number
-}
-
-const ESTIMATE_CASES_MIN = 5
-
-/** Throws Interrupted after a signal, because a partial suite must not replace the stored one. */
-async function runPass<Case extends { readonly name: string }>(
-  cases: readonly Case[],
-  { pass, later = 0 }: Pass,
-  { signal, tell, nowMs }: CheckContext,
-  run: (one: Case) => Promise<void>,
-): Promise<void> {
-  const startedMs = nowMs()
-  const end = await runPipeline({
-    source: cases.entries(),
-    signal,
-    run: ([at, one]) => {
-      const leftMs = ((nowMs() - startedMs) / at) * (cases.length * (later + 1) - at)
-      const estimate = at < ESTIMATE_CASES_MIN ? '' : `, about ${formatDuration(leftMs)} left`
-      tell?.(`${pass}, case ${at + 1} of ${cases.length}: ${one.name}${estimate}`)
-      return run(one)
-    },
-  })
-  if (end.kind === 'interrupted') throw new Interrupted()
 }
 
 interface StartingContext extends CheckContext {

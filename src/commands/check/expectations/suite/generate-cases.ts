@@ -4,7 +4,7 @@ import type { Workload, WorkloadContext } from '../../../../core/workload.js'
 import { getCaseList } from '../../../../generate/combinations/sequence.js'
 import { planOfCase } from '../../../../generate/sample.js'
 import { SMOKE_CHECK_WORKLOAD } from '../../../../report/case-tables.js'
-import { CLUSTER_WORKLOADS, MAIN_WORKLOADS } from '../../../../runner/time-shares.js'
+import { CLUSTER_WORKLOADS, MAIN_WORKLOADS } from '../../../../runner/tracks.js'
 import { splitStatements } from '../../../../sql/split.js'
 import type { SuiteCase } from './suite-folder.js'
 

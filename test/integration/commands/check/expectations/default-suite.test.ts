@@ -9,7 +9,7 @@ import { listCombinations } from '../../../../../src/core/plan.js'
 import type { Capability } from '../../../../../src/core/profile.js'
 import { dropUselessLists, getCaseList } from '../../../../../src/generate/combinations/sequence.js'
 import { WORKLOADS } from '../../../../../src/runner/registry.js'
-import { MAIN_WORKLOADS } from '../../../../../src/runner/time-shares.js'
+import { MAIN_WORKLOADS } from '../../../../../src/runner/tracks.js'
 import { DRIVERS } from '../../../../../workloads/drivers/recordings.js'
 import { listExtremeSizes } from '../../../../unit/workloads/sizes.js'
 
