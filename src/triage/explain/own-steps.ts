@@ -4,6 +4,7 @@ import { LOCATION } from '../../core/mismatch-location.js'
 import type { Step } from '../../core/plan.js'
 import { comparesServers } from '../../core/verdict.js'
 import { tryPlan } from '../../execute/both-sides/trial.js'
+import { removeVariations } from '../../generate/variations/remove.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { type CaseDifference, findOwner } from '../group/case-difference.js'
 import { listCaseDifferences } from '../group/differences.js'
@@ -67,7 +68,9 @@ function listGuessesForState({ data, evidence, mismatch }: CaseDifference): (rea
   const { steps } = evidence.plan
   const own = data?.owner ? keepOwnSteps(steps, data.owner.number) : steps
   const slice = addAborts([...generateStateSlices(own, mismatch)].at(-1) ?? own, own, evidence)
-  return [slice.map((step) => keepOwnRows(step, data?.owner)), own]
+  const smallest = slice.map((step) => keepOwnRows(step, data?.owner))
+  // Otherwise an unreduced finding would be named after a variation that it does not need.
+  return [removeVariations({ ...evidence.plan, steps: smallest }).steps, smallest, own]
 }
 
 function listGuessesForStep(difference: CaseDifference): (readonly Step[])[] {
