@@ -1,6 +1,7 @@
 import { STALE } from '../../core/diagnosis.js'
 import { mapStatements, type Plan, planOfSessions, statementsOf } from '../../core/plan.js'
 import { listReplicas } from '../../core/replicas.js'
+import type { NodeState } from '../../core/state.js'
 import type { Statement } from '../../core/statement.js'
 import { type Trial, tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
@@ -80,7 +81,8 @@ function definePreparedStatementBug(
   return {
     diagnosis,
     blame: 'wire',
-    mayCause: ({ evidence: { plan }, mismatch: { stepIndex = Infinity } }) =>
+    mayCause: ({ key, evidence: { plan }, mismatch: { stepIndex = Infinity } }) =>
+      key.kind !== 'nodes' &&
       statementsOf({ ...plan, steps: plan.steps.slice(0, stepIndex + 1) }).filter(isPrepared)
         .length > 1,
     question: () =>
@@ -154,6 +156,10 @@ export async function tryWorkaround(
   return all.some(isSame) ? undefined : trial
 }
 
+function areNodesEqual(states: readonly NodeState[]): boolean {
+  return listDifferingObjects(listReplicas(states)).length === 0
+}
+
 /** Runs a plan and gives the nodes time to converge before reading their end states. */
 async function runUntilConverged(
   plan: Plan,
@@ -164,7 +170,8 @@ async function runUntilConverged(
     before: async ({ records, target, scope }) => {
       if (records.length === plan.steps.length && target.facts.nodes.length > 1)
         doNodesAgree = await pollUntil(
-          async () => listDifferingObjects(listReplicas(await target.state(scope))).length === 0,
+          // Each read would otherwise wait for the whole maximum lag by itself.
+          () => target.state(scope, { isLagWaitShort: true }).then(areNodesEqual),
           Boolean,
         )
     },
