@@ -163,9 +163,10 @@ export class Agenda {
   take(measure: MeasureCase): ScheduledCase | SmokeCheck | undefined {
     if (this.isSmokeDue) return this.smokeChecks.shift()
     const basics = this.waitingBasics.map((one) => this.findSchedule(one))
-    for (const track of [...this.opening.splice(0, 1), ...basics, ...this.rankTracks()]) {
+    const opening = [...this.opening.splice(0, 1), ...basics]
+    for (const track of [...opening, ...this.rankTracks()]) {
       const next =
-        (track === 'other' && basics.length === 0 ? this.smokeChecks.shift() : undefined) ??
+        (track === 'other' && opening.length === 0 ? this.smokeChecks.shift() : undefined) ??
         this.postponed[track].shift() ??
         this.takeFrom(track, measure)
       if (next) return next
