@@ -197,7 +197,8 @@ async function executeEachStep(
   const stale = new StaleReplies(execution.replyJudge)
   await sessions.openAll(
     listSelfConnectingSessions(plan, execution.programs),
-    execution.opensInOrder,
+    // The results of concurrent clients depend on timing anyway.
+    execution.opensInOrder && !plan.clients,
   )
   const records: StepRecord[] = []
   const progress = { plan, records, readings: earlier?.readings }

@@ -9,6 +9,7 @@ import { compareResults } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import type { ExpectedCase } from './expected-case.js'
 import { type CheckContext, type CheckedRun, observeCase } from './run-checks.js'
+import { describeSlowdown } from './slow-steps.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
 export interface WorkerRun {
@@ -40,7 +41,7 @@ export function mayShareServer({
 }
 
 /**
- * Returns undefined if the case must run again alone, because the workers may have used up the server's connections.
+ * Returns undefined if the case must run again alone, because the workers may have used up the server's connections, or made a step slow.
  * A lost connection counts as it does with one worker, since a rerun alone might not repeat it.
  */
 export async function runOnWorker(
@@ -55,6 +56,7 @@ export async function runOnWorker(
     if (hasFailedLogin(run.trial)) return void (await abandonFailedLogin(run.trial, on))
     const isUnchanged = compareResults(recorded.expectations, run.results).length === 0
     const verdict = isUnchanged ? await judgeRecordedCase(run, recorded, on) : undefined
+    if (verdict && describeSlowdown(recorded, run.trial.evidence)) return undefined
     return { run, verdict, elapsedMs: on.nowMs() - startedMs }
   })
 }
