@@ -34,8 +34,12 @@ export function readChecksums(
 ): Promise<Outcome> {
   // Before 0.10, DuckDB sums a UBIGINT as a DOUBLE.
   const sums = ['lower', 'upper'].map((half) => `sum(md5_number_${half}(text)::HUGEINT)`)
-  const select = `count(*)::VARCHAR, concat_ws(':', ${sums.join(', ')})`
-  return queryTables({ scope, select }, tables, run)
+  const select = `count(text)::VARCHAR, concat_ws(':', ${sums.join(', ')})`
+  // DuckDB plans one grouping in half the time of an aggregate for each table. The NULLs give an empty table its row.
+  const empty = tables.map((_, at) => `('${at}', NULL)`).join(', ')
+  const around = (rows: string): string =>
+    `SELECT place, ${select} FROM (${rows}\nUNION ALL\nSELECT * FROM (VALUES ${empty}) AS empty) AS goldeneye_rows (place, text) GROUP BY place`
+  return queryTables({ scope, select: 'text', around }, tables, run)
 }
 
 /** What is read of a table with too many or too long rows. */
@@ -123,11 +127,16 @@ interface RowTextQuery {
   readonly select: string
   /** Wraps the subquery that returns `text`. */
   readonly from?: (rows: string, table: StoredTable) => string
+  /** Wraps the union of all tables. */
+  readonly around?: (union: string) => string
 }
 
 /** The scope's name is masked in rows, because it differs between runs. */
-function buildQuery({ scope, select, from }: RowTextQuery, tables: readonly StoredTable[]): string {
-  return tables
+function buildQuery(
+  { scope, select, from, around }: RowTextQuery,
+  tables: readonly StoredTable[],
+): string {
+  const union = tables
     .map((table, i) => {
       const { database, schema, name, columns } = table
       const rows = `(SELECT replace(${buildRowTextSql('goldeneye_row', columns)}, ${quoteString(scope)}, 'goldeneye_scope') AS text
@@ -135,6 +144,7 @@ function buildQuery({ scope, select, from }: RowTextQuery, tables: readonly Stor
       return `SELECT '${i}', ${select}\nFROM ${from?.(rows, table) ?? rows}`
     })
     .join('\nUNION ALL\n')
+  return around?.(union) ?? union
 }
 
 /**

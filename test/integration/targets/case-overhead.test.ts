@@ -101,7 +101,7 @@ test('a short case costs one connection and six statements of overhead', async (
     'SET search_path',
     'CREATE TABLE',
     "SELECT 'database',",
-    "SELECT '0',",
+    'SELECT place,',
     'DROP SCHEMA',
   ])
   expect(sent.filter((sql) => sql.includes('duckdb_functions'))).toEqual([])
