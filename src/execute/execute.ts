@@ -197,8 +197,7 @@ async function executeEachStep(
   const stale = new StaleReplies(execution.replyJudge)
   await sessions.openAll(
     listSelfConnectingSessions(plan, execution.programs),
-    // The results of concurrent clients depend on timing anyway.
-    execution.opensInOrder && !plan.clients,
+    execution.opensInOrder,
   )
   const records: StepRecord[] = []
   const progress = { plan, records, readings: earlier?.readings }

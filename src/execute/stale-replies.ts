@@ -1,7 +1,6 @@
 import type { StaleReply, StepRecord } from '../core/history.js'
 import type { Reply } from '../core/outcome.js'
 import type { Session } from '../core/target.js'
-import { saysNotSupported } from '../sql/unsupported.js'
 
 /** What the reference says about a step's reply. */
 export interface ReplyJudge {
@@ -34,9 +33,6 @@ export class StaleReplies {
     const { judge } = this
     const lag = session?.lag
     if (!judge || !lag?.mayBeStale || judge.isExpected(record.stepIndex, record)) return false
-    const [first] = record.outcomes
-    // No node lacks a feature because it lags, and most later replies do not depend on that statement.
-    if (first?.kind === 'error' && saysNotSupported(first)) return false
     this.hasDeparted = true
     if (record.rejection || record.outcomes.some(({ kind }) => kind === 'unknown')) return false
     const arrival = await lag.catchUp()

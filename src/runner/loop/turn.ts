@@ -2,7 +2,7 @@ import type { Concurrency, Pipeline } from './pipeline.js'
 import { runInWorkerPool } from './worker-pool.js'
 
 /** A turn stops taking cases once this many per worker wait to run alone. */
-const EXCLUSIVE_PER_WORKER_MAX = 4
+const EXCLUSIVE_PER_WORKER_MAX = 16
 
 interface TakenCase<Case, Run> {
   readonly one: Case
