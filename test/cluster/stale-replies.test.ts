@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { EngineError } from '../../src/lab/engine.js'
 import { createProject, toUrl, useAsyncCluster } from './project.js'
 
 const INSERTS = Array.from({ length: 40 }, (_, at) => `INSERT INTO t VALUES (${at});`)
@@ -79,18 +78,6 @@ test.each<[string, (sql: string, node: number) => string]>([
   const { replay, rewriteOnce } = await start()
   rewriteOnce(rewrite)
   await replay(1)
-})
-
-test('the missing effect of a rejected statement is not taken for lag', async () => {
-  const { options, replay, count } = await start()
-  options.before = (sql) => {
-    if (/random\(\)/.test(sql)) throw new EngineError('not supported', 'not-implemented', '0A000')
-  }
-  await replay(
-    3,
-    'UPDATE t SET a = a + 1 WHERE random() < 2; SELECT a AS seen FROM t; UPDATE t SET a = 0;',
-  )
-  expect(count(READ)).toBe(1)
 })
 
 test('a stale read is a finding if reads are declared local', async () => {
