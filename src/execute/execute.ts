@@ -150,9 +150,7 @@ async function executeInScope(plan: Plan, target: Target, execution: Execution):
       sessions.closeAll(),
     )
     const finalOptions = { ...stateOptions, differedEarlier: earlier?.differedEarlier }
-    // A write that acted on old rows has left a state that nothing can be compared with.
-    const isTainted = done.staleReply?.isTainting && !earlier?.hasDiverged
-    const final = readState && !isTainted ? await target.state(execution.scope, finalOptions) : []
+    const final = readState ? await target.state(execution.scope, finalOptions) : []
     const { state, ...points } = earlier?.finish(final) ?? { state: final }
     const lakeReads = await lake?.audit(execution.scope, execution.limits, stateOptions)
     return {

@@ -54,6 +54,20 @@ test.each([{}, { order: 'total' }])('a node may begin to lag later: %j', async (
 })
 
 test.each([
+  ['is lag if its node is seen to catch up', 1_000, 0],
+  ['is a finding otherwise', 0, 1],
+])('a write that acts on old rows %s', async (_, lagMs, code) => {
+  const { options, replay, rewriteOnce, count } = await start({ maxLag: '5m' })
+  options.before = (sql) => {
+    const isFirst = lagMs > 0 && count(LAST_WRITE) === 0
+    if (LAST_WRITE.test(sql))
+      Object.assign(options, { lagMs: isFirst ? lagMs : 0, isSynchronous: !isFirst })
+  }
+  rewriteOnce((sql) => (sql.startsWith('UPDATE') ? `${sql} WHERE a < 99` : sql))
+  await replay(code, 'UPDATE t SET a = a + 1;')
+})
+
+test.each([
   'SELECT a AS seen FROM t;',
   'BEGIN; INSERT INTO t VALUES (100); SELECT a AS seen FROM t WHERE a < 100; COMMIT;',
 ])('a lag may end right after its stale read: %s', async (middle) => {

@@ -1,3 +1,5 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { expectExit, lab } from './check-project.js'
 import { newPlace } from './cli.js'
@@ -9,15 +11,11 @@ const toCase = (value: string) =>
 const CASES = Object.fromEntries(VALUES.map((value, at) => [`case${at}`, toCase(value)]))
 const OLD = 'nan-as-null'
 
-async function record() {
+async function record(flags = ['--runs', '1']) {
   const place = newPlace()
   writeFixedWorkloads(place, CASES)
   const names = Object.keys(CASES).flatMap((name) => ['--workload', name])
-  await expectExit(
-    place,
-    ['check', '--update', '--runs', '1', '--cases', '1', ...names, ...lab(OLD)],
-    0,
-  )
+  await expectExit(place, ['check', '--update', ...flags, '--cases', '1', ...names, ...lab(OLD)], 0)
   return place
 }
 
@@ -38,4 +36,16 @@ test('the verdict of a suite does not depend on its workers', async () => {
     }
     expect(verdicts[1]).toBe(verdicts[0])
   }
+})
+
+test('the expectations of a recording do not depend on its workers', async () => {
+  const read = async (workers: string) => {
+    const { folder } = await record(['--workers', workers])
+    return globSync('corpus/expected/*/*.expected', { cwd: folder })
+      .sort()
+      .map((file) => readFileSync(join(folder, file), 'utf8'))
+  }
+  const alone = await read('1')
+  expect(alone).toHaveLength(VALUES.length)
+  expect(await read('4')).toEqual(alone)
 })

@@ -113,7 +113,9 @@ async function executeAndJudge(
   return judgeEveryRun(subject, async (run) => {
     const sent = keepExecutedSteps(plan, run)
     const expected = sent === plan ? reference : await executeOnTarget(sent, sides.reference, again)
-    return judgeRun({ plan: sent, reference: expected, subject: run }, sides, again)
+    // After a write that acted on old rows, the nodes can only be compared with each other.
+    const comparable = run.staleReply?.isTainting ? { ...expected, state: [] } : expected
+    return judgeRun({ plan: sent, reference: comparable, subject: run }, sides, again)
   })
 }
 
