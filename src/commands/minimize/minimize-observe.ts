@@ -150,7 +150,12 @@ export async function collectFeatures(
       // Another file may have had the same contents.
       const before = index.get(key)
       if (isRerun || !before) {
-        const seen = await observeCase(loaded, target, { ...settings, functions, extensions })
+        const seen = await observeCase(loaded, target, {
+          ...settings,
+          functions,
+          extensions,
+          candidates: before?.features,
+        })
         const features = seen.features.filter((one) => !before || before.features.includes(one))
         if (features.length !== before?.features.length) index.add({ key, ...seen, features })
       }

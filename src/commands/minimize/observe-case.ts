@@ -14,6 +14,8 @@ import { observeEffects } from './effects/observe-effects.js'
 export interface CaseEnvironment extends ObserveSettings {
   readonly functions: FunctionNames
   readonly extensions: ReadonlySet<string> | undefined
+  /** For a rerun: the features of the first run. It need not look for others. */
+  readonly candidates?: readonly string[]
 }
 
 export function needsLake({ needs, case: { plan } }: LoadedCase): boolean {
@@ -46,7 +48,14 @@ export async function observeCase(
     outcomes.some(({ kind }) => kind === 'unknown'),
   )
   const steps = plan.steps.slice(0, lostAt < 0 ? undefined : lostAt)
-  const effects = await observeEffects({ ...plan, steps, clients: undefined }, target, environment)
+  // A lake's statements run in the client, so they do not test what the same statements test on a server.
+  const isLake = needsLake(loaded)
+  const label = (feature: string): string => (isLake ? `lake ${feature}` : feature)
+  const candidates = environment.candidates && new Set(environment.candidates)
+  const effects = await observeEffects({ ...plan, steps, clients: undefined }, target, {
+    ...environment,
+    isWanted: candidates && ((feature) => candidates.has(label(feature))),
+  })
   const unprobedAt = steps.findIndex(
     (step) => step.kind === 'statement' && step.statement.sql === effects.stoppedAt,
   )
@@ -63,8 +72,7 @@ export async function observeCase(
   return {
     ms: roundToTenths(seen.ms),
     statements: statementsOf(plan).length,
-    // A lake's statements run in the client, so they do not test what the same statements test on a server.
-    features: needsLake(loaded) ? features.map((feature) => `lake ${feature}`) : features,
+    features: features.map(label),
     ...(isStopped && {
       gapLine: loaded.lines?.[unprobedAt] ?? 1,
       gapReason: 'a query that measures its effects timed out or crashed',

@@ -30,6 +30,12 @@ export interface ObservedEffects {
   readonly stoppedAt?: string
 }
 
+export interface EffectOptions {
+  readonly functions: FunctionNames
+  /** If set, no query is probed for another feature. */
+  readonly isWanted?: (feature: string) => boolean
+}
+
 /**
  * Runs a plan on the reference to find what its clauses do to its data. This is a separate run, so
  * that a probe cannot change the case's other features. Throws TargetLost.
@@ -37,14 +43,9 @@ export interface ObservedEffects {
 export async function observeEffects(
   plan: Plan,
   target: Target,
-  {
-    functions,
-    timeoutMs,
-    nowNs,
-    nextScope,
-  }: ObserveSettings & { readonly functions: FunctionNames },
+  { timeoutMs, nowNs, nextScope, ...options }: ObserveSettings & EffectOptions,
 ): Promise<ObservedEffects> {
-  const finder = new EffectFinder(plan, functions)
+  const finder = new EffectFinder(plan, options)
   const limits = { timeoutMs }
   const probed = overrideTargetSessions(target, (opened) => {
     const session = new ProbedSession(opened, limits)
@@ -67,7 +68,7 @@ class EffectFinder {
 
   constructor(
     plan: Plan,
-    private readonly functions: FunctionNames,
+    private readonly options: EffectOptions,
   ) {
     const writes = statementsOf(plan)
       .flatMap(listTexts)
@@ -116,14 +117,19 @@ class EffectFinder {
   }
 
   private async probeQuery(query: string, kind: string, ask: Ask): Promise<void> {
-    let original: readonly (Outcome | undefined)[] | undefined
-    for (const probe of listProbes(query, this.functions)) {
+    const { functions, isWanted } = this.options
+    let original: Outcome | undefined
+    let again: Outcome | undefined
+    for (const probe of listProbes(query, functions)) {
       const feature = `effect:${kind}: ${probe.effect}`
-      if (this.features.has(feature)) continue
-      original ??= [await ask(buildDigestQuery(query)), await ask(buildDigestQuery(query))]
-      if (!original.every(isSuccess)) return
-      if (showsEffect(probe, await ask(buildDigestQuery(probe.sql)), original))
-        this.features.add(feature)
+      if (this.features.has(feature) || isWanted?.(feature) === false) continue
+      original ??= await ask(buildDigestQuery(query))
+      if (!isSuccess(original)) return
+      const probed = await ask(buildDigestQuery(probe.sql))
+      if (!showsEffect(probe, probed, [original, original])) continue
+      again ??= await ask(buildDigestQuery(query))
+      if (!isSuccess(again)) return
+      if (showsEffect(probe, probed, [original, again])) this.features.add(feature)
     }
   }
 
