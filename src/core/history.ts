@@ -42,10 +42,6 @@ export interface StepRecord extends Reply {
   readonly reports?: readonly ServerReport[]
 }
 
-/**
- * The recorded execution of one plan on one target: the outcome of each step, in order, and the
- * final state.
- */
 /** The reply of a node that did not have the earlier writes yet. */
 export interface StaleReply {
   readonly record: StepRecord
@@ -53,6 +49,10 @@ export interface StaleReply {
   readonly isTainting: boolean
 }
 
+/**
+ * The recorded execution of one plan on one target: the outcome of each step, in order, and the
+ * final state.
+ */
 export interface History {
   readonly target: TargetFacts
   readonly records: readonly StepRecord[]

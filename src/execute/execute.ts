@@ -233,7 +233,7 @@ async function executeEachStep(
     if (target.writersWait) await ahead.start(listWaitersAfter(plan, stepIndex))
     const reply = await ahead.answer(stepIndex)
     const answered = { stepIndex, session: step.session, ...reply }
-    if (await stale.examine(answered, records, sessions.get(step.session)?.session)) break
+    if (await stale.examine(answered, records, sessions)) break
     if (step.kind === 'statement') sessions.answered(step.session, step.statement, reply)
     const allowed = await findAllowedRows(step, reply, {
       session: sessions.get(step.session),

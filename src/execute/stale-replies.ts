@@ -1,13 +1,15 @@
 import type { StaleReply, StepRecord } from '../core/history.js'
-import type { Reply } from '../core/outcome.js'
+import type { Outcome, Reply } from '../core/outcome.js'
 import type { Session } from '../core/target.js'
+import { saysNotSupported } from '../sql/unsupported.js'
+import type { OpenSessions } from './open-sessions.js'
 
 /** What the reference says about a step's reply. */
 export interface ReplyJudge {
   isExpected(stepIndex: number, reply: Reply): boolean
   mayCommit(record: StepRecord): boolean
-  /** Whether the last record has the reply that its step would have got before one of the latest commits. */
-  isEarlier(records: readonly StepRecord[]): Promise<boolean>
+  /** Whether the last record has the reply that its step would have got without the latest commits, from `firstUnseen` on. */
+  isEarlier(records: readonly StepRecord[], firstUnseen: number): Promise<boolean>
 }
 
 /**
@@ -17,6 +19,8 @@ export interface ReplyJudge {
 export class StaleReplies {
   found: StaleReply | undefined
   private hasDeparted = false
+  /** The writes before this step were seen on the node. */
+  private firstUnseen = 0
 
   constructor(private readonly judge: ReplyJudge | undefined) {}
 
@@ -28,19 +32,28 @@ export class StaleReplies {
   async examine(
     record: StepRecord,
     earlier: readonly StepRecord[],
-    session: Session | undefined,
+    sessions: OpenSessions,
   ): Promise<boolean> {
     const { judge } = this
-    const lag = session?.lag
-    if (!judge || !lag?.mayBeStale || judge.isExpected(record.stepIndex, record)) return false
+    const lag = sessions.get(record.session)?.session.lag
+    if (!judge || !lag) return false
+    // A transaction that began earlier may still lack writes that have been seen since.
+    if (!lag.mayBeStale && sessions.areIdle && record.outcomes.length > 0)
+      this.firstUnseen = record.stepIndex
+    if (!lag.mayBeStale || judge.isExpected(record.stepIndex, record)) return false
     this.hasDeparted = true
-    if (record.rejection || record.outcomes.some(({ kind }) => kind === 'unknown')) return false
+    if (record.rejection || record.outcomes.some(hasOtherCause)) return false
     const arrival = await lag.catchUp()
     if (arrival === 'missing') return false
     // A short lag may have ended before anyone could look.
-    if (arrival === 'prompt' && !(await judge.isEarlier([...earlier, record]))) return false
+    if (arrival === 'prompt' && !(await judge.isEarlier([...earlier, record], this.firstUnseen)))
+      return false
     lag.distrust()
     this.found = { record, isTainting: arrival === 'late' && judge.mayCommit(record) }
     return true
   }
+}
+
+function hasOtherCause(outcome: Outcome): boolean {
+  return outcome.kind === 'unknown' || (outcome.kind === 'error' && saysNotSupported(outcome))
 }

@@ -29,7 +29,7 @@ type GeneratorSettings = Pick<CampaignSettings, 'seed' | 'context' | 'nowMs'> & 
 export class GeneratedCases implements Iterable<PlannedCase> {
   /** A case that is measured or postponed is not generated twice. */
   private readonly plans = new WeakMap<ScheduledCase | SmokeCheck, PlannedCase>()
-  private turnEndMs = 0
+  private turnStartedMs = 0
 
   constructor(
     private readonly agenda: Agenda,
@@ -52,10 +52,7 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   async chargeTurn(first: PlannedCase, turn: () => Promise<void>): Promise<void> {
     const { nowMs, clock } = this.settings
     const [startedMs, triagedMs] = [nowMs(), clock.spentMs]
-    // Workers are idle while a turn ends, and no other track may go before the basics anyway.
-    const isShared =
-      this.shares && (this.agenda.waitingBasics.length === 0 || isSmokeCheck(first.id.workload))
-    this.turnEndMs = startedMs + Math.min(TURN_MS_MAX, isShared ? this.shares.turnMs : Infinity)
+    this.turnStartedMs = startedMs
     await turn()
     this.shares?.charge(
       this.agenda.findTrack(first),
@@ -68,7 +65,7 @@ export class GeneratedCases implements Iterable<PlannedCase> {
    * for later turns of their track, so that they cannot use up the time of the other tracks.
    */
   takeAlong(first: PlannedCase, mayShare: (one: PlannedCase) => boolean): PlannedCase | undefined {
-    while (this.settings.nowMs() <= this.turnEndMs) {
+    while (this.settings.nowMs() - this.turnStartedMs <= this.limitTurn(first)) {
       if (isSmokeCheck(first.id.workload)) return this.takeSmokeCheck(mayShare)
       const next = this.agenda.takeAlong(first, this.measure)
       const planned = next && this.plan(next)
@@ -76,6 +73,12 @@ export class GeneratedCases implements Iterable<PlannedCase> {
       this.agenda.postpone(next)
     }
     return undefined
+  }
+
+  /** Workers are idle while a turn ends, and no other track may go before the basics anyway. */
+  private limitTurn({ id }: PlannedCase): number {
+    const isOfBasics = this.agenda.waitingBasics.length > 0 && !isSmokeCheck(id.workload)
+    return Math.min(TURN_MS_MAX, this.shares && !isOfBasics ? this.shares.turnMs : Infinity)
   }
 
   /** Smoke checks are ordered by importance, so none overtakes one that must run alone. */

@@ -94,6 +94,26 @@ test.each<[string, (sql: string, node: number) => string]>([
   await replay(1)
 })
 
+test('a lag that has ended may have hidden many writes', async () => {
+  const { replay, rewriteOnce } = await start({ maxLag: '5m' })
+  rewriteOnce((sql) => (READ.test(sql) ? `${sql} WHERE a < 30` : sql))
+  await replay(0)
+})
+
+test('a lag cannot hide the writes that were seen on the node', async () => {
+  const { replay, rewriteOnce } = await start({ maxLag: '5m' })
+  rewriteOnce((sql) => (READ.test(sql) ? `${sql} WHERE a < 2` : sql))
+  await replay(1)
+})
+
+test('a lost write to a temporary table is not lag', async () => {
+  const { options, replay, count } = await start()
+  const write = /^INSERT INTO \S+ VALUES \(77\)/
+  options.rewrite = (sql, node) =>
+    node === 0 && write.test(sql) && count(write) === 1 ? `${sql} LIMIT 0` : sql
+  await replay(1, 'CREATE TEMP TABLE u (a INT); INSERT INTO u VALUES (77); SELECT a FROM u;')
+})
+
 test('a stale read is a finding if reads are declared local', async () => {
   const { replay, rewriteOnce } = await start({ reads: 'local' })
   rewriteOnce(hideLastWrite)

@@ -150,10 +150,9 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
       ? first
       : await rerunAfterTransientErrors(first, screened, () => executeOnce(false))
   const unasked = listUnasked(plan, ran, screened)
-  // The steps before a stale reply are judged too, and above all the state that they left. A reply
-  // that comes again although its node was waited for was not stale, and the rerun shows its cause.
-  const wasLag = hasty.staleReply && !replyJudge?.isRepeated(hasty.staleReply.record, ran)
-  const earlier = [...(wasLag ? [hasty] : []), ...(ran.rejectedRuns ?? [])]
+  // The steps before a stale reply are judged too, and above all the state that they left.
+  const isJudged = hasty.staleReply && side.settings.staleRuns !== 'discard'
+  const earlier = [...(isJudged ? [hasty] : []), ...(ran.rejectedRuns ?? [])]
   const others = [...earlier, ...[...earlier, ran].flatMap(listRetriedRuns)]
   const history = {
     ...ran,
@@ -177,12 +176,16 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
 function createReplyJudge(plan: Plan, target: Target, side: OneSide): EarlierReplies | undefined {
   const { settings, screened, watch } = side
   const isPlain = !hasFaultSteps(plan) && !target.writersWait && (!watch || watch.isPassive)
-  if (!target.crashScreen || !screened || !isPlain || settings.onTrial || settings.isLagWaitShort)
-    return undefined
+  const waits = settings.staleRuns === 'avoid' || settings.onTrial || settings.isLagWaitShort
+  if (!target.crashScreen || !screened || !isPlain || waits) return undefined
   const { reference, profile } = target.crashScreen
-  return new EarlierReplies(plan, screened, profile, (earlier) =>
-    executeOnTarget(earlier, reference, { settings, oracles: [], profile }),
-  )
+  return new EarlierReplies({
+    plan,
+    reference: screened,
+    profile,
+    maxLagMs: target.facts.topology?.maxLagMs ?? 0,
+    runReference: (one) => executeOnTarget(one, reference, { settings, oracles: [], profile }),
+  })
 }
 
 /** Returns the plan itself, unless the execution ended at a difference. */

@@ -77,6 +77,11 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly endsWalkAtDifference?: boolean
   /** Set during triage, where waiting for the full replication lag in every rerun would take minutes. */
   readonly isLagWaitShort?: boolean
+  /**
+   * By default, an execution that ends at a stale reply is judged beside its rerun. `avoid` waits for every write, because
+   * a recorded failure would look new in such a part of its case. `discard` is for a recording, which gives no verdict.
+   */
+  readonly staleRuns?: 'avoid' | 'discard'
   readonly waitAside?: StateOptions['waitAside']
   /** Set while cases with their own databases run concurrently on the subject. */
   readonly catalogLock?: CatalogLock

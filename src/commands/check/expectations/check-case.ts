@@ -23,7 +23,10 @@ export async function runOnSubject(
   const isFinal = (run: CheckedRun): boolean =>
     compareResults(expectations, run.results).some(isRegression) ||
     run.trial.evidence.subject.records.some(({ outcomes }) => outcomes.some(isTimeout))
-  const runIn = (on: CheckContext) => runChecks(plan, on, { repeat, isFinal })
+  const isClean = expectations.values().every(({ status }) => status === 'pass')
+  const staleRuns = isClean ? undefined : 'avoid'
+  const runIn = (on: CheckContext) =>
+    runChecks(plan, { ...on, settings: { ...on.settings, staleRuns } }, { repeat, isFinal })
   if (plan.clients) return runIn(withFullTimeout(context))
   const run = await runIn(context)
   const timeoutNs = BigInt(context.settings.timeoutMs) * 1_000_000n

@@ -55,9 +55,10 @@ type Emit = (event: EventBody) => void
  */
 export async function recordSuite(
   cases: readonly CaseToRecord[],
-  context: RecordingContext,
+  given: RecordingContext,
   emit: Emit,
 ): Promise<RecordedCase[]> {
+  const context = { ...given, settings: { ...given.settings, staleRuns: 'discard' as const } }
   const { runs = STABLE_RUNS, journal } = context
   const watch = ServerWatch.of(context.sides.subject)
   if (watch) watch.needsAllNodes = true

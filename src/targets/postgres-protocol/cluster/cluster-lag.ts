@@ -1,23 +1,21 @@
 import type { Arrival } from '../../../core/target.js'
 import { WaitLimit } from './wait-limit.js'
 
-/** A node is no longer waited for once it has shown this many writes in a row at the first look. */
+/** A node is no longer waited for once it has shown this many writes at the first look. */
 const PROMPT_WAITS_MIN = 10
 
 /** What the waits for the writes of one address have shown. */
 export class NodeLag {
-  readonly counts: Record<Arrival, number> = { prompt: 0, late: 0, missing: 0 }
-
-  get hasLagged(): boolean {
-    return this.counts.late > 0
-  }
+  hasLagged = false
+  private promptCount = 0
 
   get isPrompt(): boolean {
-    return !this.hasLagged && this.counts.prompt >= PROMPT_WAITS_MIN
+    return !this.hasLagged && this.promptCount >= PROMPT_WAITS_MIN
   }
 
   record(arrival: Arrival): void {
-    this.counts[arrival] += 1
+    this.hasLagged ||= arrival === 'late'
+    if (arrival === 'prompt') this.promptCount += 1
   }
 }
 

@@ -1,11 +1,12 @@
 import { isSuccess } from '../../../../core/outcome.js'
+import type { Arrival } from '../../../../core/target.js'
 import { quoteIdentifier } from '../../../../sql/identifiers.js'
 import { getFirstCell } from '../../../first-cell.js'
 import type { ObjectHooks } from '../../hooks/object-hooks.js'
 import type { PgNode } from '../../pg-node.js'
 import { pollUntil, spreadWaits } from '../../poll.js'
 import type { NodeLag } from '../cluster-lag.js'
-import type { WriteBarrier } from './write-barrier.js'
+import { findWorstArrival, type WriteBarrier } from './write-barrier.js'
 
 /** The marker is written again after this many reads, because a buggy server may have lost it. */
 const READS_PER_WRITE = 8
@@ -29,7 +30,7 @@ export class MarkerBarrier implements WriteBarrier {
   private written = 0
   private visible = 0
   private hasTable = false
-  private pending: Promise<void> | undefined
+  private pending: Promise<Arrival> | undefined
   /** The readers that exceeded the maximum lag. They get no more time until they catch up: the oracles report them. */
   private readonly late = new Set<PgNode>()
   private readonly table: string
@@ -51,22 +52,25 @@ export class MarkerBarrier implements WriteBarrier {
   }
 
   /** Concurrent callers share one marker write. */
-  async wait(): Promise<void> {
+  async wait(): Promise<Arrival> {
     const { written } = this
+    const arrivals: Arrival[] = []
     while (this.visible < written && !this.options.writer.mayFail) {
       this.pending ??= this.advance().finally(() => {
         this.pending = undefined
       })
-      await this.pending
+      arrivals.push(await this.pending)
     }
+    return findWorstArrival(arrivals)
   }
 
-  private async advance(): Promise<void> {
+  private async advance(): Promise<Arrival> {
     const { written } = this
     this.hasTable = await this.writeMarker(written)
-    if (this.hasTable)
-      await Promise.all(this.options.readers.map((reader) => this.waitFor(reader, written)))
+    const readers = this.hasTable ? this.options.readers : []
+    const arrivals = await Promise.all(readers.map((reader) => this.waitFor(reader, written)))
     this.visible = written
+    return findWorstArrival(arrivals)
   }
 
   private async writeMarker(position: number): Promise<boolean> {
@@ -79,7 +83,7 @@ export class MarkerBarrier implements WriteBarrier {
     return isSuccess(await writer.query(`INSERT INTO ${this.table} VALUES (${position})`))
   }
 
-  private async waitFor(reader: PgNode, position: number): Promise<void> {
+  private async waitFor(reader: PgNode, position: number): Promise<Arrival> {
     let reads = 0
     const isCurrent = async (): Promise<boolean> => {
       reads += 1
@@ -92,7 +96,8 @@ export class MarkerBarrier implements WriteBarrier {
     const hasArrived = await pollUntil(isCurrent, Boolean, waitsMs)
     if (hasArrived) this.late.delete(reader)
     else this.late.add(reader)
-    if (!hasArrived) this.lag.record('missing')
-    this.lag.record(reads > 1 ? 'late' : 'prompt')
+    const arrival = reads > 1 ? 'late' : 'prompt'
+    this.lag.record(arrival)
+    return hasArrived ? arrival : 'missing'
   }
 }

@@ -1,8 +1,9 @@
+import type { Arrival } from '../../../../core/target.js'
 import type { PgNode } from '../../pg-node.js'
 import type { NodeLag } from '../cluster-lag.js'
 import type { WaitLimit } from '../wait-limit.js'
 import { type ObjectReader, UNREADABLE } from './object-reader.js'
-import type { WriteBarrier } from './write-barrier.js'
+import { findWorstArrival, type WriteBarrier } from './write-barrier.js'
 import { summarizeObjects, type WrittenObject } from './written-objects.js'
 
 export interface ObjectBarrierOptions {
@@ -37,7 +38,7 @@ export class ObjectBarrier implements WriteBarrier {
   private readonly latest = new Map<string, Readings>()
   private written = 0
   private visible = 0
-  private advancing: Promise<void> | undefined
+  private advancing: Promise<Arrival> | undefined
 
   constructor(private options: ObjectBarrierOptions) {}
 
@@ -82,42 +83,47 @@ export class ObjectBarrier implements WriteBarrier {
   }
 
   /** Concurrent callers share their reads. */
-  async wait(): Promise<void> {
+  async wait(): Promise<Arrival> {
     const { written } = this
+    const arrivals: Arrival[] = []
     while (this.visible < written && !this.options.writer.mayFail) {
       this.advancing ??= this.advance().finally(() => {
         this.advancing = undefined
       })
-      await this.advancing
+      arrivals.push(await this.advancing)
     }
+    return findWorstArrival(arrivals)
   }
 
   /** Waits only for the first reader. A new table may reach the others only after its hook has run. */
   async waitForWriter(): Promise<void> {
     const { writer, readers } = this.options
-    if (readers.length === 1 || writer.mayFail) return this.wait()
+    if (readers.length === 1 || writer.mayFail) return void (await this.wait())
     for (const write of [...this.pending.values()]) await this.waitFor(write, [writer])
   }
 
-  private async advance(): Promise<void> {
+  private async advance(): Promise<Arrival> {
     const { written } = this
     const [prepared, others] = [true, false].map((isPrepared) =>
       [...this.pending.values()].filter(({ before }) => isPrepared === (before !== undefined)),
     ) as [PendingWrite[], PendingWrite[]]
     const objects = summarizeObjects(others.map(({ object }) => object))
     this.pending.clear()
+    const arrivals: Arrival[] = []
     for (const write of [...prepared, ...objects.map((object) => ({ object }))]) {
-      const after = await this.waitFor(write, this.options.readers)
+      const { after, arrival } = await this.waitFor(write, this.options.readers)
+      arrivals.push(arrival)
       if (after && written === this.written) this.latest.set(write.object.key, after)
     }
     this.visible = written
+    return findWorstArrival(arrivals)
   }
 
   /** Returns the new readings if the object has changed. The oracles report a reader that stays behind. */
   private async waitFor(
     { object, before }: PendingWrite,
     readers: readonly PgNode[],
-  ): Promise<Readings | undefined> {
+  ): Promise<{ readonly after: Readings | undefined; readonly arrival: Arrival }> {
     const { objects, writer, nodes, limit, lag } = this.options
     let after: Readings | undefined
     const seen = new Set<string>()
@@ -130,10 +136,9 @@ export class ObjectBarrier implements WriteBarrier {
       seen.add(readers.map((reader) => all[nodes.indexOf(reader)]).join())
       return new Set(all.filter(Boolean)).size <= 1
     }, writer.settings.over)
-    if (!hasArrived) lag.record('missing')
-    if (seen.size > (after ? 0 : 1)) lag.record('late')
-    else if (hasArrived) lag.record('prompt')
-    return after
+    const arrival = seen.size > (after ? 0 : 1) ? 'late' : 'prompt'
+    if (hasArrived || arrival === 'late') lag.record(arrival)
+    return { after, arrival: hasArrived ? arrival : 'missing' }
   }
 
   private readQuickly(object: WrittenObject, readers = this.options.readers): Promise<Readings> {

@@ -15,7 +15,12 @@ export interface WriteBarrier {
   prepare?(objects: readonly WrittenObject[]): Promise<void>
   /** Called after a commit. An object that may change in several steps is listed once for each. */
   recordWrite(objects: readonly WrittenObject[]): void
-  wait(): Promise<void>
+  /** Returns the worst outcome among the writes that it waited for. */
+  wait(): Promise<Arrival>
+}
+
+export function findWorstArrival(all: readonly Arrival[]): Arrival {
+  return (['missing', 'late'] as const).find((one) => all.includes(one)) ?? 'prompt'
 }
 
 export interface BarrierStatement {
@@ -65,11 +70,8 @@ export class SessionBarrier implements SessionLag {
     return reply
   }
 
-  async catchUp(): Promise<Arrival> {
-    const { counts } = this.barrier.lag
-    const before = { ...counts }
-    await this.barrier.wait()
-    return (['missing', 'late'] as const).find((one) => counts[one] > before[one]) ?? 'prompt'
+  catchUp(): Promise<Arrival> {
+    return this.barrier.wait()
   }
 
   distrust(): void {
