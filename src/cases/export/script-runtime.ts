@@ -19,10 +19,10 @@ async function main() {
     const count = (await runSteps(sides)) + (await compareTables(sides))
     const places = count + (count === 1 ? ' place.' : ' places.')
     console.log(count === 0 ? '\nBoth return the same results.' : '\nThey differ in ' + places)
-    if (count > 0 || LIMITS.length === 0) return count === 0 ? 0 : 1
+    if (LIMITS.length === 0) return count === 0 ? 0 : 1
     console.log('This script may not reproduce the case, so run it with goldeneye replay:')
     for (const limit of LIMITS) console.log('  ' + limit)
-    return 3
+    return count === 0 ? 3 : 1
   } finally {
     for (const side of sides) await side.end()
     rmSync(folder, { recursive: true, force: true })

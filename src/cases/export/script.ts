@@ -1,8 +1,12 @@
 import type { Case } from '../../core/case.js'
 import type { Step } from '../../core/plan.js'
+import { statementsOf } from '../../core/plan.js'
 import type { Delivery, Statement } from '../../core/statement.js'
+import { readDdl } from '../../sql/ddl/read-ddl.js'
 import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
+import { mayChangeRows } from '../../sql/statement-classes.js'
+import { statementKind } from '../../sql/statement-kind.js'
 import { getBaseTypeName, parseDuckType } from '../../values/types/duck-type.js'
 import { explainOmittedTest } from '../protocol-test-line.js'
 import { printDelivery } from '../wire-form.js'
@@ -60,7 +64,20 @@ export function listScriptLimits({ header: { kind }, plan }: Case): readonly str
     return limit === undefined ? [] : `step ${at + 1}: ${limit}`
   })
   const isCompared = kind === undefined || COMPARED_KINDS.test(kind)
-  return [...(isCompared ? [] : [`it does not look for a mismatch of the kind ${kind}`]), ...steps]
+  // Without rows, the final state can only differ in its definitions.
+  const isOfDefinitions =
+    kind === 'state' && !statementsOf(plan).some(({ sql }) => mayStoreRows(sql))
+  return [
+    ...(isCompared ? [] : [`it does not look for a mismatch of the kind ${kind}`]),
+    ...(isOfDefinitions ? ['it compares the rows of tables, and not their definitions'] : []),
+    ...steps,
+  ]
+}
+
+function mayStoreRows(sql: string): boolean {
+  return splitStatements(sql).some(
+    ({ text }) => mayChangeRows(statementKind(text)) || readDdl(text)?.query !== undefined,
+  )
 }
 
 const ONLY_GOLDENEYE = 'only goldeneye can run this step'

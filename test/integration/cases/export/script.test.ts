@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { parseCase } from '../../../../src/cases/case-file.js'
-import { exportScript } from '../../../../src/cases/export/script.js'
+import { exportScript, listScriptLimits } from '../../../../src/cases/export/script.js'
 import { openLocalEngine } from '../../../../src/lab/local-engine.js'
 import { startPgServer } from '../../../../src/lab/pgwire/server.js'
 import type { MutantName } from '../../../../src/mutants/mutants.js'
@@ -105,4 +105,13 @@ test('the script prints its usage if the server is unreachable', async () => {
   })
   expect(code).toBe(2)
   expect(text).toContain('usage: node <this file>')
+})
+
+test.each([
+  ['CREATE TABLE t (c FLOAT);', ['it compares the rows of tables, and not their definitions']],
+  ['CREATE TABLE t (c FLOAT); INSERT INTO t VALUES (1);', []],
+  ['CREATE TABLE t AS SELECT 1 AS c;', []],
+])('a script says if it cannot see the wrong state of %s', (sql, limits) => {
+  const { plan } = parseCase(sql, 'x.sql')
+  expect(listScriptLimits({ header: { kind: 'state' }, plan })).toEqual(limits)
 })
