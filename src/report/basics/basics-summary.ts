@@ -47,7 +47,9 @@ export function summarizeBasics(
   // More time would not have helped a server that is gone.
   if (events.some(({ type }) => type === 'target-lost')) return { all }
   const spentMs = sumBy(updates, ({ elapsedMs = 0 }) => elapsedMs)
-  if (isTimeUp) return { all, neededMinutes: estimateMinutes(all, { durationMs, spentMs }) }
+  // The default duration stretches for the basics.
+  const testedMs = Math.max(durationMs ?? 0, updates.at(-1)?.t ?? 0)
+  if (isTimeUp) return { all, neededMinutes: estimateMinutes(all, { testedMs, spentMs }) }
   if (events.some((event) => event.type === 'checks-started' && event.mode !== 'baseline'))
     return { all, limit: 'suite' }
   const finished = events.filter((event) => event.type === 'case-finished').length
@@ -63,12 +65,12 @@ const STEP_MS = 50
 
 function estimateMinutes(
   all: readonly Basic[],
-  { durationMs, spentMs }: Readonly<Record<'durationMs' | 'spentMs', number>>,
+  { testedMs, spentMs }: Readonly<Record<'testedMs' | 'spentMs', number>>,
 ): number | undefined {
   const waiting = sumBy(all, ({ result, steps }) => (result === 'not run' ? steps : 0))
   const done = sumBy(all, ({ steps }) => steps) - waiting
   const stepMs = done > 0 ? spentMs / done : STEP_MS
-  return waiting > 0 ? Math.ceil((MARGIN * (durationMs + waiting * stepMs)) / 60_000) : undefined
+  return waiting > 0 ? Math.ceil((MARGIN * (testedMs + waiting * stepMs)) / 60_000) : undefined
 }
 
 /** Example: `410 of 450 combinations tested, 3 of them failed; 12 unsupported, 28 not run (use --duration 2m)`. */

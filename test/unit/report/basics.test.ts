@@ -38,6 +38,7 @@ test('names a longer duration only if the time ran out', () => {
   expect(formatBasics(summarize(60_000, basics))).toBe(
     '1 of 3 combinations tested; 2 not run (use --duration 3m)',
   )
+  expect(formatBasics(summarize(120_000, basics))).toContain('(use --duration 4m)')
   expect(formatBasics(summarize(20_000, basics))).toBe('1 of 3 combinations tested; 2 not run')
 })
 
