@@ -22,7 +22,7 @@ import {
 } from '../core/state.js'
 import type { ObjectSummary } from '../core/symptom.js'
 import type { Mismatch } from '../core/verdict.js'
-import { quoteString } from '../sql/identifiers.js'
+import { normalizeIdentifier, quoteString } from '../sql/identifiers.js'
 import { listDifferingObjects } from '../values/compare/states.js'
 import { diffRows } from './rows/row-diff.js'
 import { compareColumns, omitColumns } from './table-columns.js'
@@ -133,10 +133,17 @@ function compareStates(evidence: Evidence): StateDifference | undefined {
   return {
     kind: 'state',
     ...addViolations({ left, right }, wrong),
-    keys: [...keys, ...wrong.map(({ key }) => key)],
+    keys: [...keys, ...wrong.map(({ key }) => key)].filter((key) => !isTainted(key, subject)),
     excused,
     varying,
   }
+}
+
+/** After a write that acted on old rows, its objects can only be compared between the nodes. */
+function isTainted(key: string, { staleReply }: History): boolean {
+  const { tainted } = staleReply ?? {}
+  if (!tainted || parseKey(key).point !== undefined) return false
+  return tainted.isEverything || tainted.names.includes(normalizeIdentifier(getObjectName(key)))
 }
 
 /** A server sends only the rows of the tables that differ from the reference's own run. */

@@ -45,8 +45,10 @@ export interface StepRecord extends Reply {
 /** The reply of a node that did not have the earlier writes yet. */
 export interface StaleReply {
   readonly record: StepRecord
-  /** Set if the node was seen to be behind and to catch up, and the statement may have committed something. */
-  readonly isTainting: boolean
+  /** False if the node was seen to be behind, but no earlier state was found that gives this reply. */
+  readonly isExplained: boolean
+  /** The objects that the statement may have changed while its node was seen to be behind. */
+  readonly tainted?: { readonly names: readonly string[]; readonly isEverything: boolean }
 }
 
 /**

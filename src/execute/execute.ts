@@ -1,13 +1,13 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Check } from '../core/check.js'
-import type { ClientEvent, ClientGroup, OwnLoad } from '../core/client.js'
+import type { ClientGroup } from '../core/client.js'
 import { Interrupted, unreachable } from '../core/errors.js'
 import type { FaultStep } from '../core/fault-kinds.js'
 import { hasFaultSteps } from '../core/fault-step.js'
 import type { History, StepRecord } from '../core/history.js'
 import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../core/liveness-check.js'
 import type { Reply } from '../core/outcome.js'
-import { aloneIn, type Plan, type Step } from '../core/plan.js'
+import type { Plan, Step } from '../core/plan.js'
 import type { StateOptions } from '../core/state.js'
 import type { Statement } from '../core/statement.js'
 import { IN_PROCESS, type Limits, type Scope, type Session, type Target } from '../core/target.js'
@@ -17,26 +17,23 @@ import { type AllowedRowsOptions, findAllowedRows } from './allowed-rows.js'
 import { BlockedWriters, listWaitersAfter } from './blocked-writers.js'
 import { sendWithCatalogLookup } from './catalog-queries.js'
 import { Checks } from './checks.js'
-import { type ClientEnvironment, type ClientPrograms, runClients } from './clients.js'
-import { NodeChecks } from './cluster/node-checks.js'
+import { ClientGroups, listSelfConnectingSessions } from './client-groups.js'
+import type { ClientPrograms } from './clients.js'
 import type { PostgresEmulation } from './dialect-session.js'
 import { type EarlierReads, EarlierStates, type Reading } from './earlier-states.js'
-import { endsConnection, isLostCommit, isLostRead } from './ends-connection.js'
+import { isLostCommit, isLostRead } from './ends-connection.js'
 import { withholdAfterFailedSetup } from './failed-setup.js'
 import { FaultSteps } from './fault-steps/fault-steps.js'
 import { Lookahead } from './lookahead.js'
-import { NodeFaults } from './node-faults.js'
+import { Losses } from './losses.js'
 import { OpenSessions } from './open-sessions.js'
-import { OwnLoadMeter } from './own-load.js'
-import { EMPTY_REPLY, replyWith, withhold } from './replies.js'
+import { CLOSED, EMPTY_REPLY, withhold } from './replies.js'
 import { withholdOutsideScratch } from './scratch-only.js'
 import { dropRows, usesSecrets } from './secret-rows.js'
-import { Silence } from './silence.js'
 import { type ReplyJudge, StaleReplies } from './stale-replies.js'
 import { limitStep } from './step-limits.js'
 import { attachesDatabases, pickNodeNumber } from './turn.js'
 import { sendInWorkingMode } from './working-mode.js'
-import { buildErrorOutcome } from './write-progress.js'
 
 export interface Execution extends PostgresEmulation, AllowedRowsOptions {
   readonly scope: Scope
@@ -365,117 +362,3 @@ function isCut({ outcomes }: Reply, { signal }: Limits): boolean {
 }
 
 const WITHHELD = withhold('the reference could not finish it')
-
-/**
- * A reduced plan may use a session that it has closed. Both sides then get this reply without
- * contacting the target.
- */
-const CLOSED = replyWith(buildErrorOutcome('the plan has closed this session'))
-
-/**
- * Reports lost connections. After one that was not replaced, later ones may be consequences and are
- * not reported.
- */
-class Losses {
-  isTold = false
-
-  constructor(private readonly onLost: Execution['onLost']) {}
-
-  look(lost: LostConnection): void {
-    if (this.isTold || !endsConnection(lost.plan, lost.records)) return
-    this.isTold = true
-    this.onLost?.({ ...lost, records: [...lost.records] })
-  }
-}
-
-function listSelfConnectingSessions(
-  { clients = [] }: Plan,
-  programs?: ClientPrograms,
-): ReadonlySet<string> {
-  const connecting = clients.filter(({ program }) => programs?.get(program)?.connects)
-  return new Set(connecting.map(({ session }) => session))
-}
-
-class ClientGroups {
-  readonly events: (readonly ClientEvent[])[] = []
-  readonly loads: OwnLoad[] = []
-  private readonly silence: Silence
-  private readonly shared = new Map<() => unknown, unknown>()
-
-  constructor(
-    private readonly plan: Plan,
-    private readonly around: { readonly sessions: OpenSessions; readonly losses: Losses },
-    private readonly execution: Execution,
-  ) {
-    this.silence = new Silence(execution.nowNs)
-  }
-
-  async run(at: number): Promise<void> {
-    const specs = this.plan.clients?.filter((client) => client.at === at) ?? []
-    if (specs.length === 0) return
-    const { execution } = this
-    const { sessions, losses } = this.around
-    const { programs = new Map(), nowNs, limits, watch } = execution
-    const connecting = listSelfConnectingSessions(this.plan, programs)
-    const faults = new NodeFaults(sessions.target.control)
-    const nodes = new NodeChecks(sessions, execution)
-    const areSpread = await nodes.spreadWriters(specs)
-    const statuses = new Map<string, Reply['status']>()
-    const environment: ClientEnvironment = {
-      nodes,
-      isTimeUp: execution.isTimeUp,
-      programs,
-      nowNs,
-      signal: limits.signal,
-      share: this.share,
-      send: async (name, statement, isNodePaused) => {
-        watch?.sends?.()
-        const ofClient = { ...limits, isConcurrent: true, isNodePaused }
-        const invokedNs = nowNs()
-        const session = sessions.get(name)?.session
-        const reply = await sendInWorkingMode(statement, {
-          send: async (one) => (await session?.send(one, ofClient)) ?? CLOSED,
-          before: statuses.get(name) ?? 'I',
-        })
-        statuses.set(name, reply.status)
-        sessions.recordWrites(name, statement, reply)
-        if (connecting.has(name) || faults.hasAny) return reply
-        const record = { stepIndex: 0, session: name, invokedNs, completedNs: nowNs(), ...reply }
-        // Report the statement alone, because the client's earlier statements are not part of any plan.
-        losses.look({ plan: aloneIn(this.plan, name, statement), records: [record] })
-        return reply
-      },
-      reopen: async (name) => void (await sessions.reopen(name, limits)),
-      open: (...call) => sessions.attempt(...call),
-      close: (name) => sessions.close(name),
-      nodeOf: (name) => sessions.nodeOf(name),
-      cut: (name) => {
-        faults.hasAny = true
-        sessions.get(name)?.session.cut?.()
-      },
-      faults,
-      silence: this.silence,
-      usage: () => sessions.target.usage?.(),
-    }
-    const meter = new OwnLoadMeter(nowNs)
-    const events: ClientEvent[] = []
-    try {
-      await runClients(specs, environment, events)
-    } finally {
-      await faults.repair(limits.signal)
-      await nodes.close()
-      // Sessions on a failed node have lost their connections.
-      if (faults.hasAny) await sessions.reopenAll(limits)
-      const ownLoad = meter.stop()
-      this.events.push(events)
-      this.loads.push(ownLoad)
-      execution.onClients?.({ at, events, ownLoad })
-    }
-    if (areSpread) await nodes.readAll()
-  }
-
-  private readonly share = <T>(make: () => T): T => {
-    if (!this.shared.has(make)) this.shared.set(make, make())
-    return this.shared.get(make) as T
-  }
-}

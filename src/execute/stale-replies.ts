@@ -1,4 +1,5 @@
-import type { StaleReply, StepRecord } from '../core/history.js'
+import { buildGap } from '../core/gap.js'
+import type { History, StaleReply, StepRecord } from '../core/history.js'
 import type { Outcome, Reply } from '../core/outcome.js'
 import type { Session } from '../core/target.js'
 import { saysNotSupported } from '../sql/unsupported.js'
@@ -7,7 +8,8 @@ import type { OpenSessions } from './open-sessions.js'
 /** What the reference says about a step's reply. */
 export interface ReplyJudge {
   isExpected(stepIndex: number, reply: Reply): boolean
-  mayCommit(record: StepRecord): boolean
+  /** What the last record has committed. */
+  findCommitted(records: readonly StepRecord[]): StaleReply['tainted']
   /** Whether the last record has the reply that its step would have got without the latest commits, from `firstUnseen` on. */
   isEarlier(records: readonly StepRecord[], firstUnseen: number): Promise<boolean>
 }
@@ -45,15 +47,24 @@ export class StaleReplies {
     if (record.rejection || record.outcomes.some(hasOtherCause)) return false
     const arrival = await lag.catchUp()
     if (arrival === 'missing') return false
+    const records = [...earlier, record]
+    const isExplained = await judge.isEarlier(records, this.firstUnseen)
     // A short lag may have ended before anyone could look.
-    if (arrival === 'prompt' && !(await judge.isEarlier([...earlier, record], this.firstUnseen)))
-      return false
+    if (arrival === 'prompt' && !isExplained) return false
     lag.distrust()
-    this.found = { record, isTainting: arrival === 'late' && judge.mayCommit(record) }
+    const tainted = arrival === 'late' ? judge.findCommitted(records) : undefined
+    this.found = { record, isExplained, tainted }
     return true
   }
 }
 
 function hasOtherCause(outcome: Outcome): boolean {
   return outcome.kind === 'unknown' || (outcome.kind === 'error' && saysNotSupported(outcome))
+}
+
+/** Lag may explain such a reply in a way that the search does not try, so it is neither a finding nor a pass. */
+export function listUnexplainedReplies({ staleReply }: History): NonNullable<History['unasked']> {
+  if (!staleReply || staleReply.isExplained) return []
+  const because = `step ${staleReply.record.stepIndex + 1} got an unexpected response once, from a lagging node, and no earlier state was found that explains it`
+  return [{ ...buildGap('unchecked', 'statement', 'a response', because), oracle: 'differential' }]
 }

@@ -33,6 +33,15 @@ async function start(cluster: object = {}) {
   return { options, replay, rewriteOnce, count }
 }
 
+/** Lets the followers lag for a second after the last write of the first execution. */
+function lagOnce({ options, count }: Awaited<ReturnType<typeof start>>) {
+  options.before = (sql) => {
+    if (!LAST_WRITE.test(sql)) return
+    const isFirst = count(LAST_WRITE) === 0
+    Object.assign(options, { lagMs: isFirst ? 1_000 : 0, isSynchronous: !isFirst })
+  }
+}
+
 const hideLastWrite = (sql: string) => (READ.test(sql) ? `${sql} WHERE a < 99` : sql)
 const skipLastWrite = (sql: string) => (LAST_WRITE.test(sql) ? `${sql} LIMIT 0` : sql)
 
@@ -44,27 +53,35 @@ test('a node that has never lagged is waited for only at first', async () => {
 })
 
 test.each([{}, { order: 'total' }])('a node may begin to lag later: %j', async (cluster) => {
-  const { options, replay, count } = await start({ ...cluster, maxLag: '5m' })
-  options.before = (sql) => {
-    if (!LAST_WRITE.test(sql)) return
-    const isFirst = count(LAST_WRITE) === 0
-    Object.assign(options, { lagMs: isFirst ? 1_000 : 0, isSynchronous: !isFirst })
-  }
-  await replay(0)
+  const started = await start({ ...cluster, maxLag: '5m' })
+  lagOnce(started)
+  await started.replay(0)
 })
 
+const updateOldRows = (sql: string) => (sql.startsWith('UPDATE') ? `${sql} WHERE a < 99` : sql)
+
 test.each([
-  ['is lag if its node is seen to catch up', 1_000, 0],
-  ['is a finding otherwise', 0, 1],
-])('a write that acts on old rows %s', async (_, lagMs, code) => {
-  const { options, replay, rewriteOnce, count } = await start({ maxLag: '5m' })
-  options.before = (sql) => {
-    const isFirst = lagMs > 0 && count(LAST_WRITE) === 0
-    if (LAST_WRITE.test(sql))
-      Object.assign(options, { lagMs: isFirst ? lagMs : 0, isSynchronous: !isFirst })
-  }
-  rewriteOnce((sql) => (sql.startsWith('UPDATE') ? `${sql} WHERE a < 99` : sql))
-  await replay(code, 'UPDATE t SET a = a + 1;')
+  ['is lag if its node is seen to catch up', true, 0],
+  ['is a finding otherwise', false, 1],
+])('a write that acts on old rows %s', async (_, lags, code) => {
+  const started = await start({ maxLag: '5m' })
+  if (lags) lagOnce(started)
+  started.rewriteOnce(updateOldRows)
+  await started.replay(code, 'UPDATE t SET a = a + 1;')
+})
+
+test('a write that acts on old rows excuses no other table', async () => {
+  const started = await start({ maxLag: '5m' })
+  lagOnce(started)
+  started.rewriteOnce((sql) => updateOldRows(sql).replace('SELECT 55', 'SELECT 56'))
+  await started.replay(1, 'CREATE TABLE u AS SELECT 55 AS b; UPDATE t SET a = a + 1;')
+})
+
+test('a lag does not let a response pass that no earlier state explains', async () => {
+  const started = await start({ maxLag: '5m' })
+  lagOnce(started)
+  started.rewriteOnce((sql) => (READ.test(sql) ? `${sql} WHERE a <> 7` : sql))
+  expect(await started.replay(3)).toMatch(/no\s+earlier\s+state\s+was\s+found/)
 })
 
 test.each([

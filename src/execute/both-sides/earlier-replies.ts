@@ -1,6 +1,12 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
 import { determinedBy } from '../../compare/determined/determine.js'
-import { findTransactionSteps, type History, type StepRecord } from '../../core/history.js'
+import { Excuse } from '../../compare/excuse.js'
+import {
+  findTransactionSteps,
+  type History,
+  type StaleReply,
+  type StepRecord,
+} from '../../core/history.js'
 import { isSuccess, type Reply } from '../../core/outcome.js'
 import { type Plan, statementAt, statementsOf } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
@@ -47,7 +53,23 @@ export class EarlierReplies implements ReplyJudge {
     return false
   }
 
-  mayCommit({ stepIndex, status, outcomes }: StepRecord): boolean {
+  findCommitted(records: readonly StepRecord[]): StaleReply['tainted'] {
+    const { plan, reference, profile } = this.sources
+    const last = records.at(-1) as StepRecord
+    if (!this.mayCommit(last)) return undefined
+    const subject = { ...reference, records }
+    const sent = { ...plan, steps: plan.steps.slice(0, records.length) }
+    const steps = listCommittedSteps(subject, last.stepIndex).filter((at) => {
+      const { writes, writesAnything } = readEffects(statementAt(plan, at)?.sql ?? '')
+      return writesAnything || writes.length > 0
+    })
+    const { names, isEverything } = new Excuse({ plan: sent, reference, subject }, profile, {
+      steps,
+    })
+    return { names, isEverything }
+  }
+
+  private mayCommit({ stepIndex, status, outcomes }: StepRecord): boolean {
     const sent = statementAt(this.sources.plan, stepIndex)
     return sent !== undefined && status === 'I' && !isRead(sent.sql) && outcomes.some(isSuccess)
   }
@@ -64,9 +86,7 @@ export class EarlierReplies implements ReplyJudge {
     return records
       .slice(firstUnseen, -1)
       .filter((one) => this.mayCommit(one) && one.completedNs >= sinceNs)
-      .map(({ stepIndex }) =>
-        [...new Set([...findTransactionSteps(history, stepIndex), stepIndex])].filter(isShared),
-      )
+      .map(({ stepIndex }) => listCommittedSteps(history, stepIndex).filter(isShared))
       .filter((writes) => writes.length > 0)
   }
 
@@ -94,4 +114,8 @@ export class EarlierReplies implements ReplyJudge {
       return kind === 'same' || kind === 'ignored'
     })
   }
+}
+
+function listCommittedSteps(history: History, stepIndex: number): number[] {
+  return [...new Set([...findTransactionSteps(history, stepIndex), stepIndex])]
 }

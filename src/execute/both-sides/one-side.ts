@@ -18,6 +18,7 @@ import { quack } from '../../targets/profile/quack.js'
 import { repeatAfterAbortedLookup } from '../allowed-rows.js'
 import { type Execution, type ExecutionObserver, executePlan } from '../execute.js'
 import { holdLockDuring, listLockedSteps } from '../sharing/locked-steps.js'
+import { listUnexplainedReplies } from '../stale-replies.js'
 import { EarlierReplies } from './earlier-replies.js'
 import { followReference, listOracleChecks } from './oracle-checks.js'
 import { executeWithRejections } from './permitted-rejections.js'
@@ -149,9 +150,12 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
     hasFaultSteps(plan) || side.settings.watches?.isLockstep
       ? first
       : await rerunAfterTransientErrors(first, screened, () => executeOnce(false))
-  const unasked = listUnasked(plan, ran, screened)
   // The steps before a stale reply are judged too, and above all the state that they left.
   const isJudged = hasty.staleReply && side.settings.staleRuns !== 'discard'
+  const unasked = [
+    ...listUnasked(plan, ran, screened),
+    ...(isJudged ? listUnexplainedReplies(hasty) : []),
+  ]
   const earlier = [...(isJudged ? [hasty] : []), ...(ran.rejectedRuns ?? [])]
   const others = [...earlier, ...[...earlier, ran].flatMap(listRetriedRuns)]
   const history = {

@@ -113,9 +113,7 @@ async function executeAndJudge(
   return judgeEveryRun(subject, async (run) => {
     const sent = keepExecutedSteps(plan, run)
     const expected = sent === plan ? reference : await executeOnTarget(sent, sides.reference, again)
-    // After a write that acted on old rows, the nodes can only be compared with each other.
-    const comparable = run.staleReply?.isTainting ? { ...expected, state: [] } : expected
-    return judgeRun({ plan: sent, reference: comparable, subject: run }, sides, again)
+    return judgeRun({ plan: sent, reference: expected, subject: run }, sides, again)
   })
 }
 
