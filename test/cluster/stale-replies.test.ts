@@ -36,9 +36,9 @@ async function start(cluster: object = {}) {
 /** Lets the followers lag for a second after the last write of the first execution. */
 function lagOnce({ options, count }: Awaited<ReturnType<typeof start>>) {
   options.before = (sql) => {
-    if (!LAST_WRITE.test(sql)) return
-    const isFirst = count(LAST_WRITE) === 0
-    Object.assign(options, { lagMs: isFirst ? 1_000 : 0, isSynchronous: !isFirst })
+    if (LAST_WRITE.test(sql) && count(LAST_WRITE) === 0)
+      Object.assign(options, { lagMs: 1_000, isSynchronous: false })
+    if (/\bSCHEMA\b/.test(sql)) Object.assign(options, { lagMs: 0, isSynchronous: true })
   }
 }
 
