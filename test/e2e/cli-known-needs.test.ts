@@ -86,6 +86,21 @@ test('accepting the missing responses of any batch hides no lost write', async (
   expect(await replay(lost, 'batch-answered-once', 1)).toContain('LOST OR CORRUPTED DATA')
 })
 
+test('an accepted batch is not reported again because another bug has damaged its table', async () => {
+  const { place, replay, accept } = useProject()
+  const batch = (sql: string) => `-- @batch\n${sql}\n-- @end\n;\n`
+  const harmless = batch('SELECT 1; INSERT INTO t VALUES (1, 1)')
+  await replay(`${TABLE}${harmless}`, 'batch-answered-once', 1)
+  await accept()
+  const lost = batch('BEGIN; INSERT INTO t VALUES (2, 2); COMMIT')
+  for (const end of ['', 'DROP TABLE t;']) {
+    await replay(`${TABLE}${harmless}${lost}${end}`, 'batch-answered-once', 1)
+    const { findings } = JSON.parse(read(place, 'reports/latest/report.json'))
+    expect(findings).toHaveLength(1)
+    expect(read(place, `reports/latest/findings/${findings[0].id}/case.sql`)).toContain('BEGIN')
+  }
+})
+
 test('an entry for a batch that loses its writes covers that batch', async () => {
   const { replay, accept } = useProject()
   const lost = `${TABLE}-- @batch\nBEGIN; INSERT INTO t VALUES (1, 1); COMMIT\n-- @end\n;`

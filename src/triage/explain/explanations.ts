@@ -3,6 +3,7 @@ import { spendBudget } from '../confirm/budget.js'
 import { locateDelayedCrash } from '../confirm/delayed-crash.js'
 import { investigateMismatch } from '../confirm/investigate.js'
 import { tryOnBaseline } from '../excuse/baseline.js'
+import { knownBatch } from '../excuse/known-batch.js'
 import { knownCause, narrowedKnown } from '../excuse/known-cause.js'
 import { buildUnreduced } from '../group/unreduced.js'
 import { concurrentClients } from './concurrent-clients.js'
@@ -78,6 +79,7 @@ export const EXPLANATIONS: readonly Explanation[] = [
   regression,
   narrowedKnown,
   delayedCrash,
+  knownBatch,
   requestCause,
   concurrentClients,
   ownSteps,

@@ -6,7 +6,7 @@ import { firstLine } from '../../core/clip.js'
 import type { Evidence } from '../../core/history.js'
 import type { RequestFailure } from '../../core/known.js'
 import type { Outcome } from '../../core/outcome.js'
-import { statementAt } from '../../core/plan.js'
+import { type Step, statementAt } from '../../core/plan.js'
 import { getObjectName } from '../../core/state.js'
 import type { Statement } from '../../core/statement.js'
 import type { Mismatch } from '../../core/verdict.js'
@@ -29,7 +29,9 @@ export function isShape(word: string): word is Shape {
 export function findRequestFailure(
   mismatch: Mismatch,
   evidence: Evidence,
+  { hasKeptWrites = false } = {},
 ): RequestFailure | undefined {
+  if (!hasKeptWrites && mayHaveLostWrite(mismatch, evidence)) return undefined
   const sent = evidence.concurrent ? undefined : statementAt(evidence.plan, mismatch.stepIndex)
   const response = sent && describeResponse(mismatch, evidence)
   const form = response && printForm(sent)
@@ -44,8 +46,7 @@ function describeResponse(mismatch: Mismatch, evidence: Evidence): string | unde
   )
   const last = theirs.at(-1)
   if (last?.kind === 'unknown') return isUnanswered(mismatch) ? describeFailure(last) : undefined
-  if (code === 'missing-results' || code === 'missing-result-set')
-    return mayHaveLostWrite(mismatch, evidence) ? undefined : code
+  if (code === 'missing-results' || code === 'missing-result-set') return code
   if (code !== 'unexpected-error') return undefined
   // Only the same message shows that the error is right, and that just the results before it are missing.
   const right = ours.length > theirs.length ? ours.at(-1) : undefined
@@ -60,10 +61,15 @@ function describeResponse(mismatch: Mismatch, evidence: Evidence): string | unde
 function mayHaveLostWrite(mismatch: Mismatch, evidence: Evidence): boolean {
   const step = evidence.plan.steps[mismatch.stepIndex ?? -1]
   if (!step || findUnansweredWrite(evidence, mismatch) === undefined) return false
+  return listWrongKeys(step, evidence)?.length !== 0
+}
+
+/** Lists the objects that a step names and that differ from the reference's. Undefined if they were not read. */
+export function listWrongKeys(step: Step, evidence: Evidence): readonly string[] | undefined {
   const reference = { ...evidence.reference, asAnswered: undefined }
   const names = listStepIdentifiers(step)
   const { keys } = compareWithReference({ ...evidence, reference }) ?? {}
-  return keys?.some((key) => names.includes(getObjectName(key))) ?? true
+  return keys?.filter((key) => names.includes(getObjectName(key)))
 }
 
 /** The response of a request that has ended with this outcome. Undefined if it has succeeded or was not sent. */
