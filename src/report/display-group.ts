@@ -1,3 +1,4 @@
+import { RANDOM } from '../compare/determined/function-classes.js'
 import { firstLine } from '../core/clip.js'
 import { type Diagnosed, findRootCause } from '../core/diagnosis.js'
 import type { RequestFailure } from '../core/known.js'
@@ -99,7 +100,7 @@ function getSymptomGroup(finding: GroupedFinding, options: DisplayGroupOptions):
   // Wrong data stays apart until its write is known.
   if (effect && !write) return `wrong data | ${finding.id}`
   if (write?.kind && write.stepIndex !== mismatch.stepIndex)
-    return `wrong data | ${write.kind} | ${write.effect}`
+    return `wrong data | ${(mismatch.mismatch === 'nodes' && getDivergenceGroup(write.kind, sql)) || `${write.kind} | ${write.effect}`}`
   if (write && write.stepIndex !== mismatch.stepIndex) {
     const code = mismatch.mismatch === 'nodes' ? 'nodes-diverge' : 'wrong-final-state'
     return getDisplayGroup({ code, facts: { variant: 'rows' }, summary: '' }, sql, options)
@@ -118,6 +119,17 @@ function getSymptomGroup(finding: GroupedFinding, options: DisplayGroupOptions):
   const group = getDisplayGroup({ ...mismatch, code }, sql, options)
   const verified = findVerifiedStep(finding)
   return verified ? `${group} | after ${statementKind(verified.text)}` : group
+}
+
+const RANDOM_CALL = new RegExp(`(?<= with )(?:${RANDOM.join('|')})\\(\\)`)
+
+/**
+ * Nodes differ after any write in a batch that reaches only some of them, and a server routes a batch by its first
+ * statement. They also differ for every random function that each evaluates itself.
+ */
+function getDivergenceGroup(writeKind: string, sql: string): string | undefined {
+  if (/^[A-Z ]+ in a batch$/.test(writeKind)) return `a batch after ${listStatementKinds(sql)[0]}`
+  return RANDOM_CALL.test(writeKind) ? writeKind.replace(RANDOM_CALL, 'a random value') : undefined
 }
 
 /** A write that an aborted transaction accepts has a wrong response, and may leave wrong rows too. */

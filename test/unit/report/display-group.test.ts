@@ -207,3 +207,20 @@ test('closed connections are grouped by the error that preceded them, without it
   expect(closeAfter('type time is no JSON')).toBe(closeAfter('type bytes is no JSON'))
   expect(closeAfter('item n: int found')).not.toBe(closeAfter('year n is out of range'))
 })
+
+test('nodes that differ after one kind of batch, or after random functions, are one group', () => {
+  const group = (text: string, kind: string, effect = 'changed', mismatch = 'nodes') =>
+    getFindingGroup({
+      mismatch: { mismatch, code: 'nodes-diverge', summary: '' },
+      steps: [{ text }],
+      write: { stepIndex: 0, kind, effect },
+    })
+  const insert = ['SELECT 1; INSERT INTO t VALUES (1)', 'INSERT in a batch', 'missing'] as const
+  const update = ['SELECT 1; UPDATE t SET i = 1', 'UPDATE in a batch', 'changed'] as const
+  expect(group(...insert)).toBe(group(...update))
+  expect(group(...insert, 'state')).not.toBe(group(...update, 'state'))
+  expect(group(...insert)).not.toBe(group('BEGIN; INSERT INTO t VALUES (1)', insert[1], 'missing'))
+  const call = (name: string) => group(`INSERT INTO t SELECT ${name}`, `INSERT with ${name}`)
+  expect(call('random()')).toBe(call('gen_random_uuid()'))
+  expect(call('random()')).not.toBe(call('now()'))
+})
