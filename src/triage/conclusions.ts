@@ -195,7 +195,13 @@ export class Conclusions {
         this.repeats.find(difference) ?? (isApart ? undefined : this.untriaged.get(symptom))
       const isListed = isApart || this.count >= countMax || this.repeats.mayRepeat(difference)
       this.queue.takeLike(difference)
-      const like = this.repeats.findExcusedLike(difference)
+      // An accepted bug must not be the only finding of a run just because time ran out.
+      const mayBeKnown =
+        this.options.isTimed && this.count === 0 && this.queue.resemblesKnown(waiting)
+      const like = mayBeKnown ? 'a known difference' : this.repeats.findExcusedLike(difference)
+      if (mayBeKnown && !listed.has(symptom))
+        this.record.seen(difference, getDifferenceSql(difference), from)
+      if (mayBeKnown) listed.add(symptom)
       if (id !== undefined) this.again(id, waiting)
       else if (like !== undefined)
         for (const one of [waiting, ...alike])
