@@ -6,7 +6,7 @@ import { isProtocolTestCode } from '../core/protocol-test.js'
 import { isDataMismatch } from '../core/severity.js'
 import type { Mismatch } from '../core/verdict.js'
 import { splitStatements } from '../sql/split.js'
-import { isDml } from '../sql/statement-classes.js'
+import { changesRows, changesSchema } from '../sql/statement-classes.js'
 import { isRead, statementKind } from '../sql/statement-kind.js'
 import { findErrorInRows } from './error-in-rows.js'
 import { findUnreportedBegin, haveBothSucceeded } from './unreported-transactions.js'
@@ -103,16 +103,20 @@ export function hasMissingResults({ reference, subject }: Evidence, stepIndex: n
   return right > 1 && actual < right
 }
 
-/** Returns the first write of a multi-statement query that got neither a response nor an earlier error. */
+/** Returns the first write of a multi-statement query that got neither a response nor an earlier error. Writes of rows go before DDL. */
 export function findUnansweredWrite(
   { plan, subject }: Evidence,
   { code, stepIndex = -1 }: Mismatch,
 ): string | undefined {
   const outcomes = subject.records[stepIndex]?.outcomes ?? []
   if (code !== 'missing-results' || !outcomes.every(isSuccess)) return undefined
-  return splitStatements(statementAt(plan, stepIndex)?.sql ?? '')
+  const unanswered = splitStatements(statementAt(plan, stepIndex)?.sql ?? '')
     .slice(outcomes.length)
-    .find(({ text }) => isDml(statementKind(text)))?.text
+    .map(({ text }) => text)
+  return (
+    unanswered.find((text) => changesRows(statementKind(text))) ??
+    unanswered.find((text) => changesSchema(statementKind(text)))
+  )
 }
 
 /** Whether the step's session gets no further response, or only the remainder of a malformed one. */

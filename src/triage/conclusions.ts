@@ -328,8 +328,11 @@ export class Conclusions {
     const writes = difference.key.writes && reducedKey.writes
     // An excerpt of concurrent clients does not name their programs.
     const { programs = difference.key.programs } = reducedKey
+    // A batch that may have lost a write can shrink to one that only lacks its responses.
+    const mayHaveLost = difference.mismatch.code === 'missing-results' && !difference.key.request
+    const request = mayHaveLost ? undefined : reducedKey.request
     const known =
-      this.options.known.ofFinding(conclusion, { ...reducedKey, writes, programs }) ??
+      this.options.known.ofFinding(conclusion, { ...reducedKey, writes, programs, request }) ??
       // Reduction may have shown that the writes which the entry lacks don't matter.
       (difference.key.writes && this.options.known.find({ ...difference.key, writes }))
     this.options.known.learn(difference.key, known)

@@ -86,6 +86,18 @@ test('accepting the missing responses of any batch hides no lost write', async (
   expect(await replay(lost, 'batch-answered-once', 1)).toContain('LOST OR CORRUPTED DATA')
 })
 
+test('accepting the missing responses of any batch hides no lost TRUNCATE or DDL', async () => {
+  const { replay, accept } = useProject()
+  const batch = (sql: string) =>
+    `${TABLE}INSERT INTO t VALUES (1, 1);\n-- @batch\n${sql}\n-- @end\n;`
+  await replay(batch('SELECT 1; SELECT 2'), 'batch-answered-once', 1)
+  await accept()
+  for (const sql of ['TRUNCATE t', 'CREATE VIEW v AS SELECT 1', 'DROP TABLE t']) {
+    await replay(batch(`SELECT 1; ${sql}`), 'batch-answered-once', 0)
+    await replay(batch(`BEGIN; ${sql}; COMMIT`), 'batch-answered-once', 1)
+  }
+})
+
 test('an accepted batch is not reported again because another bug has damaged its table', async () => {
   const { place, replay, accept } = useProject()
   const batch = (sql: string) => `-- @batch\n${sql}\n-- @end\n;\n`

@@ -24,7 +24,8 @@ import {
 } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
-import { isRead } from '../../sql/statement-kind.js'
+import { changesRows } from '../../sql/statement-classes.js'
+import { isRead, statementKind } from '../../sql/statement-kind.js'
 import { readTarget } from '../../sql/statement-target.js'
 import { spendBudget } from '../confirm/budget.js'
 import type { Investigation } from '../confirm/investigation.js'
@@ -225,7 +226,7 @@ async function readDiscardedWrite(
 ): Promise<WrongRows | undefined> {
   const { mismatch, trial } = finding
   const sql = findUnansweredWrite(trial.evidence, mismatch)
-  const table = sql && readTarget(sql)?.name
+  const table = sql && changesRows(statementKind(sql)) && readTarget(sql)?.name
   const { stepIndex = -1 } = mismatch
   if (!table) return undefined
   const plan = takeCommittedPrefix(trial.evidence, stepIndex + 1)
