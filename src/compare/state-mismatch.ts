@@ -139,8 +139,8 @@ function compareStates(evidence: Evidence): StateDifference | undefined {
   }
 }
 
-/** After a write that acted on old rows, its objects can only be compared between the nodes. */
-function isTainted(key: string, { staleReply }: History): boolean {
+/** After a write that acted on old rows, its objects differ from those of the reference's own run. */
+export function isTainted(key: string, { staleReply }: History): boolean {
   const { tainted } = staleReply ?? {}
   if (!tainted || parseKey(key).point !== undefined) return false
   return tainted.isEverything || tainted.names.includes(normalizeIdentifier(getObjectName(key)))

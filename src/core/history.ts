@@ -45,8 +45,8 @@ export interface StepRecord extends Reply {
 /** The reply of a node that did not have the earlier writes yet. */
 export interface StaleReply {
   readonly record: StepRecord
-  /** False if the node was seen to be behind, but no earlier state was found that gives this reply. */
-  readonly isExplained: boolean
+  /** The writes without which the reference gives this reply. Undefined if the node was seen to be behind, but none were found. */
+  readonly unseen: readonly number[] | undefined
   /** The objects that the statement may have changed while its node was seen to be behind. */
   readonly tainted?: { readonly names: readonly string[]; readonly isEverything: boolean }
 }

@@ -1,5 +1,4 @@
-import { buildGap } from '../core/gap.js'
-import type { History, StaleReply, StepRecord } from '../core/history.js'
+import type { StaleReply, StepRecord } from '../core/history.js'
 import type { Outcome, Reply } from '../core/outcome.js'
 import type { Session } from '../core/target.js'
 import { saysNotSupported } from '../sql/unsupported.js'
@@ -10,8 +9,8 @@ export interface ReplyJudge {
   isExpected(stepIndex: number, reply: Reply): boolean
   /** What the last record has committed. */
   findCommitted(records: readonly StepRecord[]): StaleReply['tainted']
-  /** Whether the last record has the reply that its step would have got without the latest commits, from `firstUnseen` on. */
-  isEarlier(records: readonly StepRecord[], firstUnseen: number): Promise<boolean>
+  /** Finds the latest writes, from `firstUnseen` on, without which the last record's step gets its reply. */
+  findUnseen(records: readonly StepRecord[], firstUnseen: number): Promise<StaleReply['unseen']>
 }
 
 /**
@@ -48,23 +47,16 @@ export class StaleReplies {
     const arrival = await lag.catchUp()
     if (arrival === 'missing') return false
     const records = [...earlier, record]
-    const isExplained = await judge.isEarlier(records, this.firstUnseen)
+    const unseen = await judge.findUnseen(records, this.firstUnseen)
     // A short lag may have ended before anyone could look.
-    if (arrival === 'prompt' && !isExplained) return false
+    if (arrival === 'prompt' && !unseen) return false
     lag.distrust()
     const tainted = arrival === 'late' ? judge.findCommitted(records) : undefined
-    this.found = { record, isExplained, tainted }
+    this.found = { record, unseen, tainted }
     return true
   }
 }
 
 function hasOtherCause(outcome: Outcome): boolean {
   return outcome.kind === 'unknown' || (outcome.kind === 'error' && saysNotSupported(outcome))
-}
-
-/** Lag may explain such a reply in a way that the search does not try, so it is neither a finding nor a pass. */
-export function listUnexplainedReplies({ staleReply }: History): NonNullable<History['unasked']> {
-  if (!staleReply || staleReply.isExplained) return []
-  const because = `step ${staleReply.record.stepIndex + 1} got an unexpected response once, from a lagging node, and no earlier state was found that explains it`
-  return [{ ...buildGap('unchecked', 'statement', 'a response', because), oracle: 'differential' }]
 }

@@ -77,11 +77,20 @@ test('a write that acts on old rows excuses no other table', async () => {
   await started.replay(1, 'CREATE TABLE u AS SELECT 55 AS b; UPDATE t SET a = a + 1;')
 })
 
+test('a write that acts on old rows must leave what it would leave on them', async () => {
+  const started = await start({ maxLag: '5m' })
+  lagOnce(started)
+  started.rewriteOnce((sql) => updateOldRows(sql).replace('a + 1', 'a + 2'))
+  expect(await started.replay(3, 'UPDATE t SET a = a + 1;')).toMatch(/left\s+unexpected\s+data/)
+})
+
 test('a lag does not let a response pass that no earlier state explains', async () => {
   const started = await start({ maxLag: '5m' })
   lagOnce(started)
   started.rewriteOnce((sql) => (READ.test(sql) ? `${sql} WHERE a <> 7` : sql))
-  expect(await started.replay(3)).toMatch(/no\s+earlier\s+state\s+was\s+found/)
+  expect(await started.replay(3)).toMatch(
+    /SELECT a AS seen FROM t\)\s+got\s+an\s+unexpected\s+response/,
+  )
 })
 
 test.each([

@@ -1,6 +1,9 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
 import { determinedBy } from '../../compare/determined/determine.js'
 import { Excuse } from '../../compare/excuse.js'
+import { compareWithReference, isTainted } from '../../compare/state-mismatch.js'
+import { clipLine, firstLine } from '../../core/clip.js'
+import { buildGap } from '../../core/gap.js'
 import {
   findTransactionSteps,
   type History,
@@ -17,6 +20,8 @@ import type { ReplyJudge } from '../stale-replies.js'
 /** The search for an earlier reply ends after the reference has run this many steps for it. */
 const SEARCHED_STEPS_MAX = 3_000
 
+const SQL_LENGTH_MAX = 80
+
 /** These objects belong to a session or are not read, so no state shows that a write to them has arrived. */
 const UNREAD_TYPE = /^(?:VARIABLE|STATEMENT|CURSOR|SECRET)$/
 
@@ -25,7 +30,7 @@ interface ReplySources {
   readonly reference: History
   readonly profile: Profile
   readonly maxLagMs: number
-  readonly runReference: (plan: Plan) => Promise<History>
+  readonly runReference: (plan: Plan, options?: { readsState: boolean }) => Promise<History>
 }
 
 /** Judges a server's replies by the reference's history of the same plan. */
@@ -37,7 +42,10 @@ export class EarlierReplies implements ReplyJudge {
     return reply.status === expected?.status && this.isAlike(stepIndex, expected, reply)
   }
 
-  async isEarlier(records: readonly StepRecord[], firstUnseen: number): Promise<boolean> {
+  async findUnseen(
+    records: readonly StepRecord[],
+    firstUnseen: number,
+  ): Promise<StaleReply['unseen']> {
     const { plan, runReference } = this.sources
     const last = records.at(-1) as StepRecord
     const hidden = new Set<number>()
@@ -47,8 +55,45 @@ export class EarlierReplies implements ReplyJudge {
       for (const at of writes) hidden.add(at)
       const steps = plan.steps.filter((_, at) => at <= last.stepIndex && !hidden.has(at))
       const earlier = await runReference({ ...plan, steps })
-      if (this.isAlike(last.stepIndex, earlier.records.at(-1), last)) return true
+      if (this.isAlike(last.stepIndex, earlier.records.at(-1), last)) return [...hidden]
       searched += steps.length
+    }
+    return undefined
+  }
+
+  /** Lag may explain a reply in a way that the search does not try. So an unexplained one is neither a finding nor a pass. */
+  async listUnexplained(run: History): Promise<NonNullable<History['unasked']>> {
+    const { staleReply: stale } = run
+    if (!stale || (stale.unseen && (await this.explainsTainted(run, stale)))) return []
+    const { stepIndex } = stale.record
+    const sql = clipLine(
+      firstLine(statementAt(this.sources.plan, stepIndex)?.sql ?? ''),
+      SQL_LENGTH_MAX,
+    )
+    const what = stale.unseen ? 'left unexpected data' : 'got an unexpected response'
+    const because = `step ${stepIndex + 1} (${sql}) ${what} once, while its node was behind. Missing only the latest writes does not explain that, so the server may have a bug`
+    return [
+      { ...buildGap('unchecked', 'statement', 'a response', because), oracle: 'differential' },
+    ]
+  }
+
+  /** Whether a stale write has left what it leaves on the reference, either before or after the writes that it did not see. */
+  private async explainsTainted(
+    run: History,
+    { record, unseen = [], tainted }: StaleReply,
+  ): Promise<boolean> {
+    if (!tainted) return true
+    const { plan, runReference } = this.sources
+    const sent = plan.steps.slice(0, record.stepIndex + 1)
+    const isUnseen = (_: unknown, at: number): boolean => unseen.includes(at)
+    const reordered = [...sent.filter((one, at) => !isUnseen(one, at)), ...sent.filter(isUnseen)]
+    const subject = { ...run, staleReply: undefined, statePoints: [], tableReads: [] }
+    for (const steps of [reordered, sent]) {
+      const tried = { ...plan, steps }
+      const reference = await runReference(tried, { readsState: true })
+      // Without a state, as on a server that lacks DuckDB's catalog, no data is compared anyway.
+      const { keys = [] } = compareWithReference({ plan: tried, reference, subject }) ?? {}
+      if (!keys.some((key) => isTainted(key, run))) return true
     }
     return false
   }

@@ -18,7 +18,6 @@ import { quack } from '../../targets/profile/quack.js'
 import { repeatAfterAbortedLookup } from '../allowed-rows.js'
 import { type Execution, type ExecutionObserver, executePlan } from '../execute.js'
 import { holdLockDuring, listLockedSteps } from '../sharing/locked-steps.js'
-import { listUnexplainedReplies } from '../stale-replies.js'
 import { EarlierReplies } from './earlier-replies.js'
 import { followReference, listOracleChecks } from './oracle-checks.js'
 import { executeWithRejections } from './permitted-rejections.js'
@@ -154,7 +153,7 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
   const isJudged = hasty.staleReply && side.settings.staleRuns !== 'discard'
   const unasked = [
     ...listUnasked(plan, ran, screened),
-    ...(isJudged ? listUnexplainedReplies(hasty) : []),
+    ...(isJudged && replyJudge ? await replyJudge.listUnexplained(hasty) : []),
   ]
   const earlier = [...(isJudged ? [hasty] : []), ...(ran.rejectedRuns ?? [])]
   const others = [...earlier, ...[...earlier, ran].flatMap(listRetriedRuns)]
@@ -188,7 +187,10 @@ function createReplyJudge(plan: Plan, target: Target, side: OneSide): EarlierRep
     reference: screened,
     profile,
     maxLagMs: target.facts.topology?.maxLagMs ?? 0,
-    runReference: (one) => executeOnTarget(one, reference, { settings, oracles: [], profile }),
+    runReference: (one, options) => {
+      const oracles = options?.readsState ? side.oracles.filter(({ readsState }) => readsState) : []
+      return executeOnTarget(one, reference, { settings, oracles, profile })
+    },
   })
 }
 
