@@ -31,8 +31,10 @@ const ESSENTIAL_FILES = {
   ],
   /** No command exits 0 for a bug, or without evidence. */
   falsePasses: [
+    'test/cluster/stale-replies.test.ts',
     'test/e2e/cli-check.test.ts',
     'test/e2e/cli-first-use.test.ts',
+    'test/e2e/cli-known-needs.test.ts',
     'test/e2e/cli-same-verdict.test.ts',
     'test/integration/commands/check/expectations/excuse-checks.test.ts',
     'test/integration/commands/check/expectations/false-alarms.test.ts',
