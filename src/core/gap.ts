@@ -57,6 +57,8 @@ export interface Gap {
   readonly column?: number
   /** Set if the gap covers the whole final state, and not only the object that it names. */
   readonly isWholeState?: true
+  /** Set if the gap belongs to one execution, so that no suite can have recorded it. */
+  readonly isTransient?: true
 }
 
 export function buildGap(reason: GapReason, extent: GapExtent, what: string, because: string): Gap {

@@ -30,7 +30,7 @@ async function start(cluster: object = {}) {
     }
   }
   const count = (pattern: RegExp) => received.filter(({ sql }) => pattern.test(sql)).length
-  return { options, replay, rewriteOnce, count }
+  return { options, project, received, replay, rewriteOnce, count }
 }
 
 /** Lets the followers lag for a second after the last write of the first execution. */
@@ -82,6 +82,20 @@ test('a write that acts on old rows must leave what it would leave on them', asy
   lagOnce(started)
   started.rewriteOnce((sql) => updateOldRows(sql).replace('a + 1', 'a + 2'))
   expect(await started.replay(3, 'UPDATE t SET a = a + 1;')).toMatch(/left\s+unexpected\s+data/)
+})
+
+test('a lag does not let an unexplained response pass a recorded suite', {
+  tags: 'slow',
+}, async () => {
+  const started = await start({ maxLag: '5m' })
+  const { project, received } = started
+  await project.record(buildScript())
+  const check = `check ${project.addFixedWorkload(buildScript())}`
+  await project.run(check, 0)
+  received.length = 0
+  lagOnce(started)
+  started.rewriteOnce((sql) => (READ.test(sql) ? `${sql} WHERE a <> 7` : sql))
+  await project.run(check, 3)
 })
 
 test('a lag does not let a response pass that no earlier state explains', async () => {

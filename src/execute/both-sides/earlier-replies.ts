@@ -13,6 +13,7 @@ import {
 import { isSuccess, type Reply } from '../../core/outcome.js'
 import { type Plan, statementAt, statementsOf } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
+import { STATE_ORACLE } from '../../core/verdict.js'
 import { readEffects } from '../../sql/effects.js'
 import { isRead } from '../../sql/statement-kind.js'
 import type { ReplyJudge } from '../stale-replies.js'
@@ -72,8 +73,9 @@ export class EarlierReplies implements ReplyJudge {
     )
     const what = stale.unseen ? 'left unexpected data' : 'got an unexpected response'
     const because = `step ${stepIndex + 1} (${sql}) ${what} once, while its node was behind. Missing only the latest writes does not explain that, so the server may have a bug`
+    const oracle = stale.unseen ? STATE_ORACLE : 'differential'
     return [
-      { ...buildGap('unchecked', 'statement', 'a response', because), oracle: 'differential' },
+      { ...buildGap('unchecked', 'statement', 'a response', because), isTransient: true, oracle },
     ]
   }
 

@@ -162,7 +162,8 @@ export function buildCaseFinishedEvent(
   },
 ): Extract<EventBody, { type: 'case-finished' }> {
   const gaps = [...listTrialGaps(trial), ...(more.gaps ?? [])].map(
-    (gap): Gap => (more.isRecorded && blocksPass(gap) ? { ...gap, reason: 'known' } : gap),
+    (gap): Gap =>
+      more.isRecorded && blocksPass(gap) && !gap.isTransient ? { ...gap, reason: 'known' } : gap,
   )
   const { concurrent, subject } = trial.evidence
   const nodes = describeNodes(subject)
