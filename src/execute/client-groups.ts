@@ -1,16 +1,27 @@
-import type { ClientEvent, OwnLoad } from '../core/client.js'
+import type { ClientEvent, ClientGroup, OwnLoad } from '../core/client.js'
 import type { Reply } from '../core/outcome.js'
 import { aloneIn, type Plan } from '../core/plan.js'
+import type { StateOptions } from '../core/state.js'
+import type { Limits } from '../core/target.js'
 import { type ClientEnvironment, type ClientPrograms, runClients } from './clients.js'
 import { NodeChecks } from './cluster/node-checks.js'
-import type { Execution } from './execute.js'
 import type { Losses } from './losses.js'
 import { NodeFaults } from './node-faults.js'
-import type { OpenSessions } from './open-sessions.js'
+import { CLOSED, type OpenSessions } from './open-sessions.js'
 import { OwnLoadMeter } from './own-load.js'
-import { CLOSED } from './replies.js'
 import { Silence } from './silence.js'
 import { sendInWorkingMode } from './working-mode.js'
+
+export interface ClientOptions {
+  readonly limits: Limits
+  readonly nowNs: () => bigint
+  readonly stateOptions?: StateOptions
+  readonly programs?: ClientPrograms
+  readonly watch?: { readonly sends?: () => void }
+  /** Called whenever a group of concurrent clients ends, for any reason. */
+  readonly onClients?: (group: ClientGroup) => void
+  readonly isTimeUp?: (withinMs?: number) => boolean
+}
 
 export function listSelfConnectingSessions(
   { clients = [] }: Plan,
@@ -30,7 +41,7 @@ export class ClientGroups {
   constructor(
     private readonly plan: Plan,
     private readonly around: { readonly sessions: OpenSessions; readonly losses: Losses },
-    private readonly execution: Execution,
+    private readonly execution: ClientOptions,
   ) {
     this.silence = new Silence(execution.nowNs)
   }

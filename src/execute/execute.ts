@@ -1,6 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Check } from '../core/check.js'
-import type { ClientGroup } from '../core/client.js'
 import { Interrupted, unreachable } from '../core/errors.js'
 import type { FaultStep } from '../core/fault-kinds.js'
 import { hasFaultSteps } from '../core/fault-step.js'
@@ -8,7 +7,6 @@ import type { History, StepRecord } from '../core/history.js'
 import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../core/liveness-check.js'
 import type { Reply } from '../core/outcome.js'
 import type { Plan, Step } from '../core/plan.js'
-import type { StateOptions } from '../core/state.js'
 import type { Statement } from '../core/statement.js'
 import { IN_PROCESS, type Limits, type Scope, type Session, type Target } from '../core/target.js'
 import { splitStatements } from '../sql/split.js'
@@ -17,8 +15,7 @@ import { type AllowedRowsOptions, findAllowedRows } from './allowed-rows.js'
 import { BlockedWriters, listWaitersAfter } from './blocked-writers.js'
 import { sendWithCatalogLookup } from './catalog-queries.js'
 import { Checks } from './checks.js'
-import { ClientGroups, listSelfConnectingSessions } from './client-groups.js'
-import type { ClientPrograms } from './clients.js'
+import { ClientGroups, type ClientOptions, listSelfConnectingSessions } from './client-groups.js'
 import type { PostgresEmulation } from './dialect-session.js'
 import { type EarlierReads, EarlierStates, type Reading } from './earlier-states.js'
 import { isLostCommit, isLostRead } from './ends-connection.js'
@@ -26,8 +23,8 @@ import { withholdAfterFailedSetup } from './failed-setup.js'
 import { FaultSteps } from './fault-steps/fault-steps.js'
 import { Lookahead } from './lookahead.js'
 import { Losses } from './losses.js'
-import { OpenSessions } from './open-sessions.js'
-import { CLOSED, EMPTY_REPLY, withhold } from './replies.js'
+import { CLOSED, OpenSessions } from './open-sessions.js'
+import { EMPTY_REPLY, withhold } from './replies.js'
 import { withholdOutsideScratch } from './scratch-only.js'
 import { dropRows, usesSecrets } from './secret-rows.js'
 import { type ReplyJudge, StaleReplies } from './stale-replies.js'
@@ -35,13 +32,11 @@ import { limitStep } from './step-limits.js'
 import { attachesDatabases, pickNodeNumber } from './turn.js'
 import { sendInWorkingMode } from './working-mode.js'
 
-export interface Execution extends PostgresEmulation, AllowedRowsOptions {
+export interface Execution extends PostgresEmulation, AllowedRowsOptions, ClientOptions {
   readonly scope: Scope
   /** When `limits.signal` is aborted, no further step is sent and Interrupted is thrown. */
   readonly limits: Limits
-  readonly nowNs: () => bigint
   readonly readState: boolean
-  readonly stateOptions?: StateOptions
   /** What is read within the plan, if `readState` is set. */
   readonly earlierReads?: EarlierReads
   /** Sends no further step once a read has found the nodes different. The history then has fewer records than the plan has steps. */
@@ -63,7 +58,6 @@ export interface Execution extends PostgresEmulation, AllowedRowsOptions {
   /** Set for the subject only. A reference loses the same sessions, but none of its nodes fails. */
   readonly injectsFaults?: boolean
   readonly watch?: ExecutionObserver
-  readonly programs?: ClientPrograms
   readonly checks?: readonly Check[]
   /** Called as soon as the plan loses a connection, with the records so far. */
   readonly onLost?: (lost: LostConnection) => void
@@ -71,9 +65,6 @@ export interface Execution extends PostgresEmulation, AllowedRowsOptions {
   readonly onStep?: (progress: PlanProgress) => void
   /** Called if `limits.signal` is aborted before a statement is answered. */
   readonly onCut?: (lost: LostConnection) => void
-  /** Called whenever a group of concurrent clients ends, for any reason. */
-  readonly onClients?: (group: ClientGroup) => void
-  readonly isTimeUp?: (withinMs?: number) => boolean
 }
 
 export interface PlanProgress {

@@ -1,5 +1,11 @@
+import type { StepRecord } from '../core/history.js'
+import type { Plan } from '../core/plan.js'
 import { endsConnection } from './ends-connection.js'
-import type { Execution, LostConnection } from './execute.js'
+
+interface Progress {
+  readonly plan: Plan
+  readonly records: readonly StepRecord[]
+}
 
 /**
  * Reports lost connections. After one that was not replaced, later ones may be consequences and are
@@ -8,9 +14,9 @@ import type { Execution, LostConnection } from './execute.js'
 export class Losses {
   isTold = false
 
-  constructor(private readonly onLost: Execution['onLost']) {}
+  constructor(private readonly onLost: ((lost: Progress) => void) | undefined) {}
 
-  look(lost: LostConnection): void {
+  look(lost: Progress): void {
     if (this.isTold || !endsConnection(lost.plan, lost.records)) return
     this.isTold = true
     this.onLost?.({ ...lost, records: [...lost.records] })

@@ -7,8 +7,15 @@ import { leavesSessionState } from '../sql/session-state.js'
 import { splitTexts } from '../sql/split.js'
 import { changesSetting, isCommitOrRollback, statementKind } from '../sql/statement-kind.js'
 import { DialectSession } from './dialect-session.js'
-import { DONE } from './replies.js'
+import { DONE, replyWith } from './replies.js'
 import { countWrites } from './write-counts.js'
+import { buildErrorOutcome } from './write-progress.js'
+
+/**
+ * A reduced plan may use a session that it has closed. Both sides then get this reply without
+ * contacting the target.
+ */
+export const CLOSED = replyWith(buildErrorOutcome('the plan has closed this session'))
 
 export class OpenSessions {
   /** On a cluster, the number of acknowledged writes by node address. */

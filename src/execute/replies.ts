@@ -1,5 +1,4 @@
 import type { Column, Outcome, Reply, Row, Rows } from '../core/outcome.js'
-import { buildErrorOutcome } from './write-progress.js'
 
 export const DONE: Outcome = { kind: 'done', affected: undefined }
 
@@ -24,9 +23,3 @@ export function buildRows(types: Readonly<Record<string, string>>, rows: readonl
   )
   return { kind: 'rows', columns, rows }
 }
-
-/**
- * A reduced plan may use a session that it has closed. Both sides then get this reply without
- * contacting the target.
- */
-export const CLOSED = replyWith(buildErrorOutcome('the plan has closed this session'))

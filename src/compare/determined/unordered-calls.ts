@@ -1,5 +1,4 @@
 import type { CellRule } from '../../core/statement.js'
-import { findClosingBracket, type PlacedToken, splitAtCommas } from '../../sql/query-tokens.js'
 import {
   CHOOSING,
   CHOOSING_ANY,
@@ -9,7 +8,8 @@ import {
   GATHERING,
   ORDER_INSENSITIVE,
   POSITIONAL,
-} from './function-classes.js'
+} from '../../sql/function-classes.js'
+import { findClosingBracket, type PlacedToken, splitAtCommas } from '../../sql/query-tokens.js'
 import { stripSortDirection } from './order-keys.js'
 
 type Tokens = readonly PlacedToken[]

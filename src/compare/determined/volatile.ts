@@ -1,8 +1,5 @@
 import type { Cell } from '../../core/outcome.js'
 import type { UnstableFunctions } from '../../core/profile.js'
-import { normalizeIdentifier } from '../../sql/identifiers.js'
-import { isIdentifier } from '../../sql/lexer.js'
-import { type PlacedToken, placedTokens } from '../../sql/query-tokens.js'
 import {
   CLOCK_WORDS,
   CLOCKS,
@@ -10,7 +7,10 @@ import {
   RANDOM,
   VOLATILE,
   WITHIN_QUERY,
-} from './function-classes.js'
+} from '../../sql/function-classes.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
+import { isIdentifier } from '../../sql/lexer.js'
+import { type PlacedToken, placedTokens } from '../../sql/query-tokens.js'
 
 /** `within-query`: the value is the same within one statement. */
 export interface UnstableCall {

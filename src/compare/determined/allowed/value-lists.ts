@@ -1,5 +1,5 @@
+import { CHOOSING_ANY } from '../../../sql/function-classes.js'
 import { findClosingBracket, type PlacedToken, splitAtCommas } from '../../../sql/query-tokens.js'
-import { CHOOSING_ANY } from '../function-classes.js'
 import { findWindowAfter } from '../unordered-calls.js'
 import { sliceTokenText } from './query-text.js'
 
