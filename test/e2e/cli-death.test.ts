@@ -46,7 +46,7 @@ function expectRunContinued(place: Place, code: number): void {
   expect(of('target-lost')).toEqual([])
   expect(events.at(-1)).toMatchObject({ type: 'run-finished', exitCode: code })
   expect(String(events.at(-1)?.reason)).not.toBe('')
-  expect([0, 3]).toContain(code)
+  expect([0, 3], String(events.at(-1)?.reason)).toContain(code)
 }
 
 function kill(one: Process | undefined): void {

@@ -27,7 +27,11 @@ interface Reporting {
 /** Logs each failure of goldeneye's own requests as an observation. Unless it has an excuse, it is a finding as it was seen. */
 export function reportOwnFailures(failures: OwnFailures, { record, sides }: Reporting): void {
   const { exitCode, findings } = summarizeRun(record.events)
-  const mayBeDown = exitCode === EXIT.findings || hasUnansweredStep(record.events)
+  // Triage has had the connections that were lost between cases. It leaves a crash uncounted if a process was killed from outside.
+  const wasKilled = findings.some(
+    ({ status, mismatch }) => status === 'unconfirmed' && mismatch.mismatch === 'crash',
+  )
+  const mayBeDown = exitCode === EXIT.findings || wasKilled || hasUnansweredStep(record.events)
   const own = failures.all.filter(
     ({ outcome, phase }) => !(outcome.kind === 'unknown' && phase !== 'startup' && mayBeDown),
   )
