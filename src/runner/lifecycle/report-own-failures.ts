@@ -27,14 +27,16 @@ interface Reporting {
 /** Logs each failure of goldeneye's own requests as an observation. Unless it has an excuse, it is a finding as it was seen. */
 export function reportOwnFailures(failures: OwnFailures, { record, sides }: Reporting): void {
   const { exitCode, findings } = summarizeRun(record.events)
-  // Triage has had the connections that were lost between cases. It leaves a crash uncounted if a process was killed from outside.
+  const mayBeDown = exitCode === EXIT.findings || hasUnansweredStep(record.events)
+  // A crash stays unconfirmed if a process was killed from outside. Triage has then judged the connections that closed between cases.
   const wasKilled = findings.some(
     ({ status, mismatch }) => status === 'unconfirmed' && mismatch.mismatch === 'crash',
   )
-  const mayBeDown = exitCode === EXIT.findings || wasKilled || hasUnansweredStep(record.events)
-  const own = failures.all.filter(
-    ({ outcome, phase }) => !(outcome.kind === 'unknown' && phase !== 'startup' && mayBeDown),
-  )
+  const isExplained = ({ outcome, phase }: OwnFailure): boolean => {
+    if (outcome.kind !== 'unknown' || phase === 'startup') return false
+    return mayBeDown || (wasKilled && phase === 'cases' && outcome.reason !== 'timeout')
+  }
+  const own = failures.all.filter((one) => !isExplained(one))
   failures.onEnd?.(own)
   const concluded = findings.filter((one) => isCounted(one) || describeExternalBlame(one))
   const triaged = [
