@@ -19,8 +19,11 @@ export interface RunningCommand {
 }
 
 /** Starts a command that works and reports in `folder`. It is stopped if this process exits first. */
-export function startCommand(words: readonly string[], folder: string): RunningCommand {
-  const program = resolveCompiledProgram('src/cli/main.ts')
+export function startCommand(
+  words: readonly string[],
+  folder: string,
+  program = resolveCompiledProgram('src/cli/main.ts'),
+): RunningCommand {
   const child = spawn(process.execPath, [program, ...words, '--out', folder], {
     cwd: folder,
     // Variables such as GOLDENEYE_SUBJECT would change what is measured.

@@ -23,6 +23,8 @@ interface ClusterOptions {
   /** Undefined for a correct cluster. */
   readonly mistake: Mistake | undefined
   readonly hasFaults: boolean
+  /** Observes the clients of a correct cluster. */
+  readonly wrapClient?: Protocol['wrapClient']
 }
 
 export async function withCluster<T>(
@@ -57,7 +59,7 @@ export class Cluster implements ClusterState {
 
   constructor(private readonly options: ClusterOptions) {
     this.nodes = NODE_NAMES.map((name, index) => this.createNode(name, index))
-    this.protocol = options.mistake?.createProtocol?.(this) ?? {}
+    this.protocol = options.mistake?.createProtocol?.(this) ?? { wrapClient: options.wrapClient }
   }
 
   get url(): string {
