@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { resolveCompiledProgram } from '../src/core/files/package-folder.js'
 import { createManagedFolder } from '../src/targets/processes/managed-folder.js'
-import { resolveCompiledProgram } from '../src/targets/processes/package-folder.js'
 import { benchmark, count } from './parts/arguments.js'
 import { exitOnSignals } from './parts/command.js'
 import { cpuSeconds } from './parts/figures.js'

@@ -27,6 +27,7 @@ const PROGRAMS = [
   'src/cli/main.ts',
   'src/cli/handlers/shadow/compare-main.ts',
   'src/lab/daemon-main.ts',
+  'src/targets/duckdb/model-thread.ts',
 ]
 
 /** A run starts many of these, so each is a single file, which loads fastest. */

@@ -15,7 +15,7 @@ export { parseCase } from './cases/case-file.js'
 export { printDelivery } from './cases/wire-form.js'
 export * from './generate/columns/scalar.js'
 export { NUL_TEXT } from './generate/columns/texts.js'
-export { COLUMN_TYPES, columnType } from './generate/columns/types.js'
+export { COLUMN_TYPES, columnType, describeType } from './generate/columns/types.js'
 export { type CorpusContext, MUTATION_FEATURES, mutateSource } from './generate/corpus/mutate.js'
 export { findSourceOfTurn } from './generate/corpus/source-order.js'
 export { defineProgram, growWithIndex, readArguments } from './generate/define.js'
@@ -55,9 +55,8 @@ export {
   SCRATCH,
 } from './generate/combinations/listed-plan.js'
 export * from './generate/combinations/stored-cases.js'
-export { IDLE_MS_MAX } from './generate/dimensions/repetition.js'
-export { replaceKeywords, VOLATILE_EXPRESSIONS } from './generate/dimensions/volatile-calls.js'
 export { listCoveringPlans } from './generate/variations/covering.js'
+export { replaceKeywords, VOLATILE_EXPRESSIONS } from './generate/walk/pools/volatile.js'
 
 /** @internal The query generator. */
 
@@ -106,52 +105,29 @@ export {
   drawOrderDependentAggregate,
 } from './generate/queries/statements/ties.js'
 
-/** @internal The shared generator of tables and writes. */
+/** @internal The walk. */
 
 export { ANY_ORDER, ONE_ROW, ORDERED } from './generate/comparisons.js'
-export type { Dimension } from './generate/dimensions/dimension.js'
-export * from './generate/dimensions/dimensions.js'
-export { RARE_FORMS } from './generate/dimensions/rare-forms.js'
-export { SESSION_SETTINGS, SESSION_VALUES } from './generate/dimensions/session-values.js'
-export { SIZE_THRESHOLDS, SIZES } from './generate/dimensions/sizes.js'
-export { VOLATILE_VALUES, VOLATILE_WRITE } from './generate/dimensions/volatile.js'
-export { VOLATILE_DEFAULT } from './generate/dimensions/volatile-definitions.js'
-export { maybeFocusOnObjects, OBJECT_ACTIONS } from './generate/objects/actions.js'
-export { readViews } from './generate/objects/views.js'
 export { drawEnabled, pickAny, pickSome, shuffle } from './generate/swarm.js'
-export { ROW_WRITES, SCHEMA_CHANGES } from './generate/writes/actions.js'
-export { drawBlueprint } from './generate/writes/blueprints.js'
-export { printQuery, type Query as WriteQuery } from './generate/writes/compile.js'
-export { drawCall, drawCondition } from './generate/writes/expressions.js'
-export { createWriteGenerator } from './generate/writes/given-tables.js'
-export { createIndexOn } from './generate/writes/indexes.js'
-export { drawRows, fillTable, needsRows } from './generate/writes/inserts.js'
-export { chooseSqlDialect, DUCKDB_DIALECT, type Language } from './generate/writes/language.js'
-export { drawMigration } from './generate/writes/migrations.js'
-export { applyMove, drawMove, type Outline, readAllTables } from './generate/writes/moves.js'
-export { createFreshName, printTable } from './generate/writes/names.js'
-export { OPAQUE_COLUMNS } from './generate/writes/opaque-columns.js'
-export { createPlainWorld, runSchemaChange } from './generate/writes/plain-tables.js'
-export { readTable, sendGeneratedQuery, TABLE_READS } from './generate/writes/reads.js'
-export { listPaths } from './generate/writes/scope.js'
-export { drawWriteStyle, isAvailable } from './generate/writes/style.js'
-export { createEmptyTable, createFilledTable } from './generate/writes/tables.js'
-export { beginTransaction, finishTransaction } from './generate/writes/transactions.js'
-export { drawNewRow } from './generate/writes/values.js'
+export { createWriteGenerator } from './generate/walk/given-tables.js'
+export { chooseSqlDialect, type Language } from './generate/walk/language.js'
+export type { Operation, Privacy, Turn } from './generate/walk/operation.js'
+export { ATTACH, STORAGE } from './generate/walk/operations/databases.js'
+export { drawGeneratedQuery } from './generate/walk/operations/reads.js'
+export { drawRows } from './generate/walk/operations/rows.js'
+export { SESSION_SETTINGS } from './generate/walk/operations/sessions.js'
+export { drawCondition, drawExpression } from './generate/walk/pools/expressions.js'
+export { Names, UNUSUAL_NAMES } from './generate/walk/pools/names.js'
 export {
-  type Action,
-  type Actor,
-  type Column as WriteColumn,
-  createWriteWorld,
-  isInKey,
+  type Column as WalkColumn,
   listNames,
   listStored,
-  listTables,
-  type Table as WriteTable,
-  type Turn,
-  type World as WriteWorld,
-  type WriteStyle,
-} from './generate/writes/world.js'
+  type Table as WalkTable,
+} from './generate/walk/scene.js'
+export { type Part, printSql, q } from './generate/walk/sql.js'
+export { FAMILIES, type Family as OperationFamily } from './generate/walk/subset.js'
+export { drawWalk, type WalkOptions } from './generate/walk/walk.js'
+export { Walker } from './generate/walk/walker.js'
 
 /** @internal Judging results. */
 
@@ -295,8 +271,6 @@ export { isRepeatable, STEP_SCENARIOS } from './core/fault-scenarios.js'
 export { chooseNodes, FAULT_PROGRAM, listNeededActions } from './core/fault-step.js'
 export { findDroppedCommit } from './execute/dropped-commits.js'
 export { defineDecimalType } from './generate/columns/numbers.js'
-export { createNestedSchemas } from './generate/writes/nested-schemas.js'
-export { TRIGGER_ACTIONS } from './generate/writes/triggers.js'
 export { readAttach } from './sql/attach.js'
 export { type CopyFormat, type CopyFromStdin, knownCopyFromStdin } from './sql/copy-from-stdin.js'
 export type { Alteration } from './sql/ddl/alteration.js'

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { resolveCompiledProgram } from '../../src/core/files/package-folder.js'
 import { findRunFolders } from '../../src/report/runs.js'
-import { resolveCompiledProgram } from '../../src/targets/processes/package-folder.js'
 
 const OUTPUT_CHARACTERS_MAX = 8000
 

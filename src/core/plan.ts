@@ -211,6 +211,6 @@ export function toStatementStep({
 }: {
   readonly session: string
   readonly statement: Statement
-}): Step {
+}): Extract<Step, { kind: 'statement' }> {
   return { kind: 'statement', session, statement }
 }

@@ -25,6 +25,8 @@ export interface SharedSql {
   readonly syntax: ReadonlySet<OptionalSyntax>
   /** Both sides run DuckDB 2.0 or newer, in which every error aborts the transaction. */
   readonly abortsOnEveryError?: boolean
+  /** The library of the reference's DuckDB, on which a walk is drawn. Undefined for the bundled one. */
+  readonly library?: string
   /** Lowercase function names. Undefined if the functions of the bundled DuckDB apply. */
   readonly functions?: ReadonlySet<string>
 }

@@ -2,9 +2,9 @@ import { fork } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { UsageError } from '../core/errors.js'
+import { resolveCompiledProgram } from '../core/files/package-folder.js'
 import { LAUNCHER } from '../core/launcher.js'
 import type { MutantName } from '../mutants/mutants.js'
-import { resolveCompiledProgram } from '../targets/processes/package-folder.js'
 import type { LabEndpoint, NodeReport } from './lab.js'
 
 /** The default data folder for `lab up`, relative to the working directory. */

@@ -1,5 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
+import { buildYarnPnpArguments, resolveCompiledProgram } from '../core/files/package-folder.js'
 import { appendAll } from '../core/long-lists.js'
 import type { MutantName } from '../mutants/mutants.js'
 import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
@@ -10,10 +11,6 @@ import {
   keepIdleProcess,
   takeIdleProcess,
 } from '../targets/processes/idle-processes.js'
-import {
-  buildYarnPnpArguments,
-  resolveCompiledProgram,
-} from '../targets/processes/package-folder.js'
 import type { NodeCalls, NodeStart } from './calls.js'
 import { type Entry, isAltered } from './entry.js'
 import type { Snapshot } from './snapshot.js'

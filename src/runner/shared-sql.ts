@@ -43,7 +43,8 @@ export async function probeSharedSql(
     })
   }
   const abortsOnEveryError = sides.every(({ facts }) => isSinceDuckDB2(facts.duckdb))
-  return { missingTypes, syntax: new Set(syntax), functions, abortsOnEveryError }
+  const library = await sides[0]?.findLibrary?.()
+  return { missingTypes, syntax: new Set(syntax), functions, abortsOnEveryError, library }
 }
 
 async function succeeds(script: string, query: Query): Promise<boolean> {

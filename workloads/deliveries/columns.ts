@@ -6,10 +6,15 @@ import {
   reach,
   type ScalarType,
   type TypedText,
-  type WriteColumn,
-  type WriteTable,
-  type WriteWorld,
 } from '../../src/building-blocks.js'
+import type { PlanState } from '../plan-state.js'
+
+/** Its first column is the key `k`. */
+export interface Table {
+  readonly name: string
+  readonly columns: readonly { readonly name: string; readonly type: string }[]
+  readonly hasIndex?: boolean
+}
 
 /** Types that clients send in every format. Half of all draws pick one of these. */
 const COMMON = [
@@ -18,7 +23,7 @@ const COMMON = [
   ...['INTERVAL', 'UUID', 'BLOB', 'JSON', 'INTEGER[]', 'VARCHAR[]', 'BOOLEAN[]'],
 ]
 
-export function drawType(world: WriteWorld, dice: Dice): ScalarType {
+export function drawType(world: PlanState, dice: Dice): ScalarType {
   const type = dice.chance(1, 2)
     ? columnType(dice.pick(COMMON))
     : dice.pick(filterSharedTypes(COLUMN_TYPES, world.context))
@@ -27,7 +32,7 @@ export function drawType(world: WriteWorld, dice: Dice): ScalarType {
 }
 
 /** Lists the columns other than the key `k`. */
-export function listPlainColumns({ columns }: WriteTable): readonly WriteColumn[] {
+export function listPlainColumns({ columns }: Table): Table['columns'] {
   return columns.slice(1)
 }
 
@@ -48,7 +53,7 @@ export const BY_EXPRESSION: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
-export function selectList({ columns }: WriteTable): string {
+export function selectList({ columns }: Table): string {
   return columns.flatMap(({ name, type }) => [name, ...buildTypeTagColumns(name, type)]).join(', ')
 }
 

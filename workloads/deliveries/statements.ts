@@ -4,10 +4,9 @@ import {
   createWriteGenerator,
   type Dice,
   drawValue,
-  printQuery,
+  printSql,
   reach,
   statementKind,
-  type WriteQuery,
 } from '../../src/building-blocks.js'
 import { ANY_ORDER, ONE_ROW, ORDERED } from '../plan-state.js'
 import { drawType, drawTypedKey, listPlainColumns, selectList } from './columns.js'
@@ -146,30 +145,23 @@ export function drawLogicalWrite(
   dice: Dice,
 ): LogicalStatement | undefined {
   const { table, context } = world
-  const columns = table.columns.map(({ name, type }) => ({
-    name,
-    type,
-    isRequired: name === 'k',
-    // Arithmetic on the boundary values in these columns would overflow.
-    values: name === 'k' ? undefined : columnType(type).edges,
-  }))
-  const queries: WriteQuery[] = []
-  const onQuery = (one: WriteQuery) => queries.push(one)
-  const [sent] = createWriteGenerator([{ name: table.name, columns, keys: [['k']] }], {
+  const keys = Array.from({ length: 2 * KEY_MAX }, (_, key) => String(key))
+  const columns = table.columns.map((one) =>
+    one.name === 'k' ? { ...one, isRequired: true, allowed: keys } : one,
+  )
+  const write = createWriteGenerator(
+    [{ name: table.name, columns, keys: [['k']] }],
     context,
     dice,
-    onQuery,
-    usedKeyCount: KEY_MAX + 1,
-  }).next()
-  const [query] = queries
-  if (!sent || !query) return undefined
-  const { compare } = sent
-  reach(world, statementKind(sent.sql).toLowerCase(), ...(compare ? ['returning'] : []))
-  const text = (value: ValuePrinter) => printQuery(query, value)
+  ).draw()
+  if (!write) return undefined
+  const { sql, compare } = write
+  const text = (value: ValuePrinter) => printSql(sql, value)
+  reach(world, statementKind(text(() => '')).toLowerCase(), ...(compare ? ['returning'] : []))
   return {
     kind: compare ? 'returning' : 'write',
     text,
-    hasValues: text(() => '') !== sent.sql,
+    hasValues: text(() => '') !== text(() => '0'),
     compare,
   }
 }

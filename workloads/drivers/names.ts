@@ -3,9 +3,9 @@ import {
   identifierName,
   quoteIdentifier,
   significantTokens,
+  UNUSUAL_NAMES,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import { UNUSUAL_NAMES } from '../unusual-names.js'
 
 /** Maps the table and column names in a recording to the names that a plan uses. */
 export type Names = ReadonlyMap<string, string>

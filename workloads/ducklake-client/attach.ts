@@ -1,4 +1,4 @@
-import { type Dice, printTable, reach } from '../../src/building-blocks.js'
+import { type Dice, reach } from '../../src/building-blocks.js'
 import { type Actions, emitStatement, LAKE, type LakeState, shouldUseFeature } from './state.js'
 
 /** The secret with the lake's name tells each side where its lake is. */
@@ -27,8 +27,8 @@ export const REATTACH: Actions = {
       turn,
       `${ATTACH} (${dice.pick(['READ_ONLY', `SNAPSHOT_VERSION ${1 + dice.below(4)}`])})`,
     )
-    emitStatement(turn, `SELECT * FROM ${printTable(table)}`)
-    emitStatement(turn, `DELETE FROM ${printTable(table)}`)
+    emitStatement(turn, `SELECT * FROM ${table.name}`)
+    emitStatement(turn, `DELETE FROM ${table.name}`)
     emitStatement(turn, `DETACH DATABASE IF EXISTS ${LAKE}`)
     emitLakeAttach(world, dice)
   },

@@ -1,24 +1,15 @@
 import {
-  beginTransaction,
   CHECKED_WRITES,
-  createEmptyTable,
-  createFilledTable,
-  createWriteWorld,
   type Dice,
   defineWorkload,
-  drawBlueprint,
-  drawWriteStyle,
-  fillTable,
-  listTables,
   MODELLED_READS,
-  needsRows,
   type Plan,
   planFrom,
-  printTable,
   reach,
-  readViews,
   send,
+  statement,
   story,
+  Walker,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
@@ -61,34 +52,38 @@ export const ducklakeClient = defineWorkload({
       intents: [{ weight: 1, act: addChange }],
       length: { min: 10, max: 26 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
-      end: finishCase,
+      end: (world, dice) => finishCase(world, dice, context),
     }),
 })
 
 function startCase(context: WorkloadContext, dice: Dice): LakeState {
-  const { script } = createPlanState(context, { a: 'leader', b: 'leader' })
-  const language = LAKE_LANGUAGE
-  // With a session count of one, BEGIN is not followed by a read, so any statement can take the snapshot.
-  const style = { ...drawWriteStyle(language, [], dice), sessionCount: 1 }
-  const blueprints = [0, 1, 2].map(() => drawBlueprint(language, style, dice))
+  const { sessions } = createPlanState(context, { a: 'leader', b: 'leader' }).script
+  const walker = new Walker({
+    context,
+    dice,
+    sessions,
+    language: LAKE_LANGUAGE,
+    privacy: 'scratch',
+    prefix: `${LAKE}.main.`,
+  })
+  const { episode } = walker
   const world: LakeState = {
-    ...createWriteWorld({ script, context, language, style, blueprints, isScratch: true }),
+    ...{ walker, script: episode.script, nextNumber: 0 },
     enabled: drawFeatures(dice),
-    database: LAKE,
-    schemas: [`${LAKE}.main`],
     bookmarks: [],
     maintained: new Set(),
   }
+  episode.prepare('a', `ATTACH ':memory:' AS ${LAKE}`)
   const author = { world, session: 'a', dice }
   emitLakeAttach(world, dice)
   if (shouldUseFeature(author, 'read-as-text'))
     emitStatement(author, 'SET GLOBAL pg_use_text_protocol = true')
   if (shouldUseFeature(author, 'initial-option')) setOption(author)
   if (world.enabled.has('transaction') && dice.chance(1, 6)) beginTransaction(author)
-  for (const blueprint of blueprints.slice(0, dice.pick([1, 1, 2]))) {
-    const turn = { ...createEmptyTable(author, blueprint), world }
-    if (dice.chance(1, 2)) runEnabled(LAYOUTS, turn)
-    fillTable(turn)
+  for (let left = dice.pick([1, 1, 2]); left > 0; left -= 1) {
+    const turn = walker.createTable('a')
+    if (turn && dice.chance(1, 2)) runEnabled(LAYOUTS, { ...turn, world })
+    if (turn) walker.fill(turn)
   }
   maybeBookmarkSnapshot(world, dice)
   return world
@@ -96,7 +91,8 @@ function startCase(context: WorkloadContext, dice: Dice): LakeState {
 
 /** Adds one change. Its session, the transaction boundaries around it and the reads after it are drawn independently. */
 function addChange(world: LakeState, dice: Dice): void {
-  const { enabled, open: transactions } = world
+  const { enabled, walker } = world
+  const transactions = walker.episode.open
   const isConcurrent = enabled.has('conflict') && transactions.size > 0
   const author = { world, dice, session: isConcurrent ? dice.pick(['a', 'b']) : 'a' }
   if (author.session === 'b') reach(world, 'conflict')
@@ -108,46 +104,46 @@ function addChange(world: LakeState, dice: Dice): void {
     beginTransaction(author)
   const change = drawChange(world, dice)
   const turn = takeTurn(author)
-  if (change in ROW_CHANGES && needsRows(turn)) fillTable(turn)
-  runAction(CHANGES, change, turn)
+  if (turn && change in ROW_CHANGES && turn.table.countRows() < 2) walker.fill(turn)
+  if (turn) runAction(CHANGES, change, turn)
   const endsOneIn = enabled.has('conflict') ? 3 : 4
-  for (const session of [...transactions.keys()])
-    if (dice.chance(1, endsOneIn)) endTransaction({ ...author, session })
+  for (const [session, { isAborted }] of [...transactions])
+    if (isAborted || dice.chance(1, endsOneIn)) endTransaction({ ...author, session })
   maybeBookmarkSnapshot(world, dice)
   if (dice.chance(1, 2)) runEnabled(READS, takeTurn(author))
 }
 
-function finishCase(world: LakeState, dice: Dice): Plan {
-  for (const session of [...world.open.keys()]) endTransaction({ world, session, dice })
+function finishCase(world: LakeState, dice: Dice, { maxSteps }: WorkloadContext): Plan {
+  using walker = world.walker
+  for (const session of [...walker.episode.open.keys()]) endTransaction({ world, session, dice })
   const turn = takeTurn({ world, session: 'a', dice })
-  for (const table of world.tables.values())
-    emitStatement(turn, `SELECT * FROM ${printTable(table)}`)
-  readViews(turn)
+  if (!turn) return planFrom(world.script)
+  for (const { name } of [...turn.tables, ...turn.objects.filter(({ kind }) => kind === 'VIEW')])
+    emitStatement(turn, `SELECT * FROM ${name}`)
   for (let left = 3; left > 0; left -= 1) runEnabled(READS, turn)
   const bookmarks = world.enabled.has('time-travel') ? [...world.bookmarks] : []
   while (bookmarks.length > FINAL_BOOKMARKS_MAX) bookmarks.splice(dice.below(bookmarks.length), 1)
   for (const bookmark of bookmarks) readBookmark(turn, bookmark)
-  const hasRoom = world.script.steps.length + CATALOG_READS.length <= world.context.maxSteps
+  const hasRoom = world.script.steps.length + CATALOG_READS.length <= maxSteps
   if (hasRoom && shouldUseFeature(turn, 'snapshots'))
     for (const read of CATALOG_READS) send(world.script, 'a', read)
   reach(world, MODELLED_READS, CHECKED_WRITES)
   return planFrom(world.script)
 }
 
-/** Prefers the table that was created last. */
-function takeTurn(author: LakeActor): LakeTurn {
-  if (listTables(author).length === 0)
-    createFilledTable(author, author.dice.pick(author.world.blueprints))
-  const tables = listTables(author)
-  return {
-    ...author,
-    table: author.dice.pick(author.dice.chance(1, 2) ? tables : tables.slice(-1)),
-  }
+function beginTransaction({ world, session }: LakeActor): void {
+  world.walker.episode.send(session, statement('BEGIN'))
 }
 
-function runEnabled(actions: Actions, turn: LakeTurn): void {
-  const names = listEnabled(turn.world, actions)
-  if (names.length > 0) runAction(actions, turn.dice.pick(names), turn)
+/** Undefined if the session's transaction has failed on the model. */
+function takeTurn({ world, session }: LakeActor): LakeTurn | undefined {
+  const turn = world.walker.takeTurn(session) ?? world.walker.createTable(session)
+  return turn && { ...turn, world }
+}
+
+function runEnabled(actions: Actions, turn: LakeTurn | undefined): void {
+  const names = turn ? listEnabled(turn.world, actions) : []
+  if (turn && names.length > 0) runAction(actions, turn.dice.pick(names), turn)
 }
 
 function maybeBookmarkSnapshot(world: LakeState, dice: Dice): void {

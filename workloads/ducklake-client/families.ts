@@ -1,11 +1,8 @@
 import {
-  type Action,
   type Dice,
   drawEnabled,
-  isAvailable,
-  OBJECT_ACTIONS,
-  ROW_WRITES,
-  SCHEMA_CHANGES,
+  type Operation,
+  FAMILIES as WALK,
 } from '../../src/building-blocks.js'
 import { REATTACH } from './attach.js'
 import { LAKE_LANGUAGE } from './language.js'
@@ -22,22 +19,27 @@ interface Family {
   readonly inTransaction: string | undefined
 }
 
-const SHARED = [...ROW_WRITES, ...SCHEMA_CHANGES, ...OBJECT_ACTIONS].filter((action) =>
-  isAvailable(LAKE_LANGUAGE, action),
-)
+const SHARED = [WALK.writes, WALK.alters, WALK.tables, WALK.objects]
+  .flatMap(({ operations }): readonly Operation[] => operations)
+  .filter(({ needs = [] }) => needs.every(LAKE_LANGUAGE.has))
 
-/** Selects actions of the shared generator. */
-function inherit(fits: (action: Action) => boolean): Actions {
-  return Object.fromEntries(SHARED.filter(fits).map(({ name, run }) => [name, run]))
+/** Selects operations of the walk. */
+function inherit(fits: (operation: Operation) => boolean): Actions {
+  return Object.fromEntries(
+    SHARED.filter(fits).map((one): [string, Actions[string]] => [
+      one.name,
+      (turn) => turn.world.walker.run(one, turn.session, turn),
+    ]),
+  )
 }
 
-const INSERTS = inherit(({ kind }) => kind === 'insert')
+const INSERTS = inherit(({ kind, name }) => kind === 'insert' && name !== 'use-object')
 const PLAIN_CHANGES = inherit(({ name }) => name === 'update' || name === 'delete')
 const OTHER_CHANGES = inherit(({ kind, name }) => kind === 'change' && !(name in PLAIN_CHANGES))
 export const ROW_CHANGES: Actions = { ...PLAIN_CHANGES, ...OTHER_CHANGES }
-const COLUMN_DDL = inherit(({ name }) => /^alter-|-column$/.test(name))
-const TABLE_DDL = inherit(({ name }) => name.includes('table'))
-const OBJECTS = inherit((action) => OBJECT_ACTIONS.includes(action))
+const COLUMN_DDL = inherit(({ name }) => /^alter-|-(?:column|null)$/.test(name))
+const TABLE_DDL = inherit(({ name }) => name.includes('table') && name !== 'table-macro')
+const OBJECTS = inherit((one) => WALK.objects.operations.includes(one))
 const OTHER_DDL = inherit(
   ({ kind, name }) =>
     kind === 'ddl' && !(name in COLUMN_DDL || name in TABLE_DDL || name in OBJECTS),
@@ -99,7 +101,7 @@ export function listEnabled({ enabled }: LakeState, actions: Actions): readonly 
 export function drawChange(world: LakeState, dice: Dice): string {
   const weighted = FAMILIES.flatMap(({ actions, weight, inTransaction = '' }) => {
     const names = listEnabled(world, actions).filter((name) => !world.maintained.has(name))
-    const canRun = world.open.size === 0 || world.enabled.has(inTransaction)
+    const canRun = world.walker.episode.open.size === 0 || world.enabled.has(inTransaction)
     return canRun && names.length > 0 ? Array.from({ length: weight }, () => names) : []
   })
   // Applications work in phases, such as a migration or a compaction, so a change tends to follow one of its family.

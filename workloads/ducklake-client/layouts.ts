@@ -1,11 +1,9 @@
-import { sql } from 'kysely'
 import {
-  drawCall,
+  drawExpression,
   literal,
   pickSome,
-  printQuery,
-  printTable,
-  type WriteColumn,
+  printSql,
+  type WalkColumn,
 } from '../../src/building-blocks.js'
 import { type Actions, emitStatement, type LakeTurn } from './state.js'
 export const LAYOUTS: Actions = {
@@ -16,7 +14,7 @@ export const LAYOUTS: Actions = {
 function setLayout(
   turn: LakeTurn,
   layout: string,
-  drawKey: (turn: LakeTurn, column: WriteColumn) => string,
+  drawKey: (turn: LakeTurn, column: WalkColumn) => string,
 ): void {
   const { table, dice } = turn
   const scalars = table.columns.filter(({ type }) => !/STRUCT|MAP|\[/.test(type))
@@ -24,12 +22,12 @@ function setLayout(
   const isReset = keys.length === 0 || dice.chance(1, 6)
   emitStatement(
     turn,
-    `ALTER TABLE ${printTable(table)} ${isReset ? `RESET ${layout}` : `SET ${layout} (${keys.join(', ')})`}`,
+    `ALTER TABLE ${table.name} ${isReset ? `RESET ${layout}` : `SET ${layout} (${keys.join(', ')})`}`,
   )
 }
 
 /** DuckLake accepts only a column or one of these transforms. */
-function drawPartitionKey({ dice }: LakeTurn, { name, type }: WriteColumn): string {
+function drawPartitionKey({ dice }: LakeTurn, { name, type }: WalkColumn): string {
   if (/^(?:DATE|TIMESTAMP)/.test(type) && dice.chance(3, 4))
     return pickSome(dice, ['year', 'month', 'day', 'hour'], 2)
       .map((part) => `${part}(${name})`)
@@ -38,11 +36,10 @@ function drawPartitionKey({ dice }: LakeTurn, { name, type }: WriteColumn): stri
   return dice.chance(/INT/.test(type) ? 3 : 1, 4) ? `bucket(${2 + dice.below(3)}, ${name})` : name
 }
 
-function drawSortKey(turn: LakeTurn, column: WriteColumn): string {
+function drawSortKey(turn: LakeTurn, column: WalkColumn): string {
   const { table, dice } = turn
-  const computed =
-    column.isSmall && dice.chance(2, 3)
-      ? printQuery(sql`${drawCall(turn, column, table.columns)}`, literal)
-      : `${column.name} IS NULL`
+  const computed = dice.chance(2, 3)
+    ? printSql(drawExpression(turn, column.type, table.columns), (value) => literal(value, true))
+    : `${column.name} IS NULL`
   return `${dice.chance(1, 2) ? column.name : `(${computed})`}${dice.pick(['', ' ASC', ' DESC'])}${dice.pick(['', ' NULLS FIRST', ' NULLS LAST'])}`
 }

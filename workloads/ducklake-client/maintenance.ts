@@ -1,10 +1,10 @@
 import {
   type Actions,
   emitStatement,
-  getSchemaName,
   LAKE,
   type LakeActor,
   type LakeTurn,
+  quoteNames,
 } from './state.js'
 
 const OPTIONS: readonly (readonly [name: string, values: readonly string[]])[] = [
@@ -27,10 +27,8 @@ export function setOption(actor: LakeActor, scope = ''): void {
 
 export const COMPACTION: Actions = {
   flush: (turn) => {
-    const [schema, { name }] = [getSchemaName(turn.table), turn.table]
-    const scope = turn.dice.chance(1, 3)
-      ? `, schema_name => '${schema}', table_name => '${name}'`
-      : ''
+    const { schema, name } = quoteNames(turn.table)
+    const scope = turn.dice.chance(1, 3) ? `, schema_name => ${schema}, table_name => ${name}` : ''
     emitStatement(turn, `SELECT * FROM ducklake_flush_inlined_data('${LAKE}'${scope})`)
   },
   'merge-adjacent': (turn) => {
@@ -47,7 +45,8 @@ export const COMPACTION: Actions = {
 }
 
 function drawTableArguments({ table, dice }: LakeTurn): string {
-  return dice.chance(1, 4) ? `, '${table.name}', schema => '${getSchemaName(table)}'` : ''
+  const { schema, name } = quoteNames(table)
+  return dice.chance(1, 4) ? `, ${name}, schema => ${schema}` : ''
 }
 
 /** These run only while no transaction is open, because they may remove what one still reads. */
@@ -60,8 +59,11 @@ export const CLEANUP: Actions = {
   checkpoint: (turn) => emitStatement(turn, `CHECKPOINT ${LAKE}`),
   'set-option': (turn) => {
     const { table, dice } = turn
-    const schema = `, schema => '${getSchemaName(table)}'`
-    setOption(turn, dice.pick(['', '', schema, `${schema}, table_name => '${table.name}'`]))
+    const schema = `, schema => ${quoteNames(table).schema}`
+    setOption(
+      turn,
+      dice.pick(['', '', schema, `${schema}, table_name => ${quoteNames(table).name}`]),
+    )
   },
   // Most statements write to the catalog only at COMMIT. This one makes the server roll something back.
   'upkeep-rolled-back': (turn) => {

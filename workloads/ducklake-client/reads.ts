@@ -1,37 +1,40 @@
-import { sql } from 'kysely'
 import {
-  columnType,
+  describeType,
   drawCondition,
+  drawGeneratedQuery,
   freshNumber,
-  listPaths,
   literal,
   pickAny,
-  printQuery,
-  printTable,
-  sendGeneratedQuery,
+  printSql,
 } from '../../src/building-blocks.js'
 import {
   type Actions,
   type Bookmark,
   emitStatement,
-  getSchemaName,
   LAKE,
   type LakeTurn,
+  quoteNames,
   shouldUseFeature,
 } from './state.js'
 
 export const READS: Actions = {
-  read: (turn) => emitStatement(turn, drawQuery(turn, printTable(turn.table))),
+  read: (turn) => emitStatement(turn, drawQuery(turn, turn.table.name)),
   'time-travel': (turn) => {
     const { bookmarks } = turn.world
     if (bookmarks.length > 0 && mayReadHistory(turn)) readBookmark(turn, turn.dice.pick(bookmarks))
   },
-  'generated-query': (turn) => sendGeneratedQuery(turn),
+  'generated-query': (turn) => sendGeneratedQuery(turn, turn.tables),
   'table-changes': readChanges,
 }
 
+function sendGeneratedQuery(...given: Parameters<typeof drawGeneratedQuery>): void {
+  const [{ episode, session }] = given
+  const query = drawGeneratedQuery(...given)
+  if (query) episode.add(session, query)
+}
+
 function mayReadHistory(turn: LakeTurn): boolean {
-  return !turn.world.open.has('a') || shouldUseFeature(turn, 'history-in-transaction')
+  return !turn.episode.open.has('a') || shouldUseFeature(turn, 'history-in-transaction')
 }
 
 /** Lists the reads of earlier snapshots that this case enables. They need bookmarks. */
@@ -42,7 +45,9 @@ export function listHistoryReads({ enabled }: LakeTurn['world']): readonly strin
 /** Remembers the newest snapshot in session `a`. */
 export function addBookmark(turn: Pick<LakeTurn, 'world' | 'dice'>): void {
   const { world } = turn
-  if (world.open.has('a') || world.tables.size === 0) return
+  const { episode } = world.walker
+  const tables = episode.open.has('a') ? [] : (episode.listTables('a') ?? [])
+  if (tables.length === 0) return
   const variable = `v${freshNumber(world)}`
   const isTime = shouldUseFeature(turn, 'time-travel-by-time')
   const query = isTime
@@ -50,12 +55,12 @@ export function addBookmark(turn: Pick<LakeTurn, 'world' | 'dice'>): void {
     : `SELECT id::BIGINT FROM ${LAKE}.current_snapshot()`
   emitStatement({ world, session: 'a' }, `SET VARIABLE ${variable} = (${query})`)
   const unit = isTime ? 'TIMESTAMP' : 'VERSION'
-  world.bookmarks = [...world.bookmarks, { variable, unit, tables: [...world.tables.values()] }]
+  world.bookmarks = [...world.bookmarks, { variable, unit, tables }]
 }
 
 export function readBookmark(turn: LakeTurn, { variable, unit, tables }: Bookmark): void {
-  const table = tables.find(({ id }) => id === turn.table.id) ?? turn.dice.pick(tables)
-  const source = `${printTable(table)} AT (${unit} => getvariable('${variable}'))`
+  const table = tables.find(({ name }) => name === turn.table.name) ?? turn.dice.pick(tables)
+  const source = `${table.name} AT (${unit} => getvariable('${variable}'))`
   if (turn.dice.chance(1, 3) && shouldUseFeature(turn, 'generated-query'))
     sendGeneratedQuery({ ...turn, session: 'a' }, [table], () => `(SELECT * FROM ${source})`)
   else emitStatement({ ...turn, session: 'a' }, drawQuery({ ...turn, table }, source))
@@ -73,7 +78,8 @@ function readChanges(turn: LakeTurn): void {
   const table = dice.pick(last.tables)
   const feed = dice.pick(['changes', 'insertions', 'deletions'])
   const range = [first, last].map(({ variable }) => `getvariable('${variable}')`).join(', ')
-  const source = `ducklake_table_${feed}('${LAKE}', '${getSchemaName(table)}', '${table.name}', ${range})`
+  const { schema, name } = quoteNames(table)
+  const source = `ducklake_table_${feed}('${LAKE}', ${schema}, ${name}, ${range})`
   const names = ['snapshot_id', 'rowid', ...table.columns.map(({ name }) => name)]
   const chosen = names.filter(() => dice.chance(2, 3))
   if (dice.chance(1, 3)) chosen.reverse()
@@ -87,9 +93,7 @@ function drawQuery(turn: LakeTurn, source: string): string {
   const { table, dice } = turn
   const name = pickAny(
     dice,
-    listPaths(table.columns).filter(({ isSmall, parts, type }) =>
-      isSmall ? !parts : columnType(type).exact,
-    ),
+    table.columns.filter(({ type }) => describeType(type).exact),
   )?.name
   const from = `FROM ${source}${shouldUseFeature(turn, 'filter') ? ` WHERE ${printFilter({ ...turn, table })}` : ''}`
   if (name && shouldUseFeature(turn, 'count')) {
@@ -102,5 +106,5 @@ function drawQuery(turn: LakeTurn, source: string): string {
 }
 
 function printFilter(turn: LakeTurn): string {
-  return printQuery(sql`${drawCondition(turn, turn.table.columns)}`, literal)
+  return printSql(drawCondition(turn, turn.table.columns), literal)
 }

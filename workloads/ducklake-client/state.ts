@@ -1,10 +1,14 @@
 import {
-  type Actor,
+  type Dice,
+  identifierName,
+  type Numbering,
+  quoteString,
   reach,
-  send,
+  type Script,
   statement,
-  type WriteTable,
-  type WriteWorld,
+  type Turn,
+  type Walker,
+  type WalkTable,
 } from '../../src/building-blocks.js'
 import { ANY_ORDER } from '../plan-state.js'
 
@@ -15,29 +19,30 @@ export const LAKE = '${db:lake}'
 export interface Bookmark {
   readonly variable: string
   readonly unit: 'VERSION' | 'TIMESTAMP'
-  readonly tables: readonly WriteTable[]
+  readonly tables: readonly WalkTable[]
 }
 
-/** The generator's estimate of the lake. It can be wrong after a rejected statement, which only makes later statements fail. */
-export interface LakeState extends WriteWorld {
+/** A plain database stands for the lake in the walk's model. Where they differ, later statements only fail. */
+export interface LakeState extends Numbering {
+  readonly walker: Walker
+  readonly script: Script
   /** The features that this case may use. */
   readonly enabled: ReadonlySet<string>
   lastChange?: string
   /** The maintenance operations since the last other change. Repeating one would mostly do nothing. */
   readonly maintained: Set<string>
-  readonly schemas: string[]
   /** They belong to session `a`. */
   bookmarks: readonly Bookmark[]
 }
 
-export interface LakeActor extends Actor {
+export interface LakeActor {
   readonly world: LakeState
+  readonly session: string
+  readonly dice: Dice
 }
 
 /** One session's turn to act on one table. */
-export interface LakeTurn extends LakeActor {
-  readonly table: WriteTable
-}
+export interface LakeTurn extends LakeActor, Turn {}
 
 /** Actions by feature name. An action that does not fit the state sends nothing. */
 export type Actions = Readonly<Record<string, (turn: LakeTurn) => void>>
@@ -54,7 +59,7 @@ export function emitStatement(
   sql: string,
 ): void {
   const isUnordered = sql.startsWith('SELECT') && !sql.includes('ORDER BY')
-  send(world.script, session, statement(sql, isUnordered ? { compare: ANY_ORDER } : {}))
+  world.walker.episode.add(session, statement(sql, isUnordered ? { compare: ANY_ORDER } : {}))
 }
 
 /** Decides whether to use an optional feature here. */
@@ -67,7 +72,14 @@ export function shouldUseFeature(
   return isUsed
 }
 
-/** The name of a table's schema, without the lake. */
-export function getSchemaName({ schema = '' }: WriteTable): string {
-  return schema.slice(`${LAKE}.`.length)
+/** The names of a table and its schema, as string literals. */
+export function quoteNames({
+  name,
+  prefix,
+}: WalkTable): Readonly<Record<'schema' | 'name', string>> {
+  const schema = prefix.slice(`${LAKE}.`.length, -1)
+  return {
+    schema: quoteString(schema),
+    name: quoteString(identifierName(name.slice(prefix.length))),
+  }
 }

@@ -1,4 +1,4 @@
-import { finishTransaction, freshNumber } from '../../src/building-blocks.js'
+import { freshNumber, reach, statement } from '../../src/building-blocks.js'
 import { emitStatement, LAKE, type LakeActor, shouldUseFeature } from './state.js'
 
 /** More than 64 KiB, like an application that stores a log with each commit. */
@@ -11,5 +11,7 @@ export function endTransaction(turn: LakeActor): void {
     const more = dice.pick(['', `, extra_info => '{"job": "ü"}'`, `, extra_info => ${LONG_INFO}`])
     emitStatement(turn, `CALL ${LAKE}.set_commit_message('author ${session}', '${message}'${more})`)
   }
-  finishTransaction(turn, shouldUseFeature(turn, 'rollback') ? 'ROLLBACK' : 'COMMIT')
+  const how = shouldUseFeature(turn, 'rollback') ? 'ROLLBACK' : 'COMMIT'
+  reach(world, how.toLowerCase())
+  world.walker.episode.send(session, statement(how))
 }

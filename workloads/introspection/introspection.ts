@@ -1,7 +1,6 @@
 import {
   type Dice,
   defineWorkload,
-  newScript,
   type Plan,
   planFrom,
   reach,
@@ -47,15 +46,15 @@ const ALTERS = [
   'rename-table',
   'alter-type',
   'alter-default',
-  'alter-not-null',
+  'set-not-null',
+  'drop-not-null',
 ]
 
 function begin(context: WorkloadContext, dice: Dice): IntrospectionState {
   const recording = dice.pick(RECORDINGS)
-  const script = newScript([{ name: DDL_SESSION, node: 'leader', driver: recording.driver }])
-  const world = { ...createSchemaState(script, context, dice), recording }
-  createTable(world, dice)
-  createTable(world, dice)
+  const world = Object.assign(createSchemaState(recording.driver, context, dice), { recording })
+  createTable(world)
+  createTable(world)
   return world
 }
 
@@ -97,6 +96,7 @@ function describeFormer(world: IntrospectionState, dice: Dice): void {
 }
 
 function finish(world: IntrospectionState, dice: Dice): Plan {
+  using _ = world.walker
   listSchema(world)
   describeAny(world, dice)
   return planFrom(world.script)
@@ -115,9 +115,12 @@ export const introspection = defineWorkload({
       intents: [
         { weight: 2, act: createTable },
         { weight: 2, act: createOrDropView },
-        { weight: 3, act: (world, dice) => changeTable(world, dice, 'index') },
-        { weight: 7, act: (world, dice) => changeTable(world, dice, dice.pick(ALTERS)) },
-        { weight: 2, act: (world, dice) => changeTable(world, dice, 'drop-table') },
+        {
+          weight: 3,
+          act: (world, dice) => changeTable(world, dice.pick(['index', 'index', 'drop-index'])),
+        },
+        { weight: 7, act: (world, dice) => changeTable(world, dice.pick(ALTERS)) },
+        { weight: 2, act: (world) => changeTable(world, 'drop-table') },
         { weight: 1, act: listSchema },
         { weight: 4, act: describeAny },
         { weight: 1, act: describeFormer },

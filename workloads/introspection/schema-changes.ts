@@ -1,40 +1,28 @@
 import {
-  type Actor,
   applyDdl,
   chooseSqlDialect,
-  createEmptyTable,
-  createFreshName,
-  createPlainWorld,
   type Dice,
-  drawBlueprint,
+  type Driver,
+  FAMILIES,
   isReferenced,
   type Language,
   listNames,
-  listTables,
-  mapStatements,
-  newScript,
+  Names,
   pickAny,
   pickSome,
-  planFrom,
   quoteIdentifier,
   type Relation,
   type Relations,
   reach,
-  runSchemaChange,
   type Script,
-  send,
-  shuffle,
-  statementsOf,
-  type Turn,
+  UNUSUAL_NAMES,
+  Walker,
   type WorkloadContext,
-  type WriteWorld,
 } from '../../src/building-blocks.js'
-import { UNUSUAL_NAMES } from '../unusual-names.js'
 
 export interface SchemaState {
   readonly script: Script
-  /** The shared generator, after the statements that were kept. */
-  generator: WriteWorld
+  readonly walker: Walker
   relations: Relations
   /** The names of the tables and views that were dropped or renamed. */
   readonly formerNames: string[]
@@ -45,6 +33,8 @@ export const DDL_SESSION = 'a'
 const ATTEMPTS_MAX = 30
 /** psql would escape a dot, so its query would differ from the recorded one. */
 const NAMES = UNUSUAL_NAMES.filter((name) => !name.includes('.'))
+const TRAITS = ['foreign-key', 'not-null', 'default-value', 'literal-without-cast']
+const OPERATIONS = [...FAMILIES.alters.operations, ...FAMILIES.tables.operations]
 const TYPE_SPELLINGS: Readonly<Record<string, readonly string[]>> = {
   VARCHAR: ['VARCHAR', 'TEXT', 'VARCHAR(30)'],
   'TIMESTAMP WITH TIME ZONE': ['TIMESTAMPTZ'],
@@ -53,7 +43,7 @@ const TYPE_SPELLINGS: Readonly<Record<string, readonly string[]>> = {
 const UNMODELLED = / (?:DESC|NULLS FIRST|ON DELETE|ON UPDATE|USING|CASCADE)\b/
 
 export function createSchemaState(
-  script: Script,
+  driver: Driver,
   context: WorkloadContext,
   dice: Dice,
 ): SchemaState {
@@ -64,43 +54,33 @@ export function createSchemaState(
     inColumn: (type) => dice.pick(TYPE_SPELLINGS[type] ?? [shared.inColumn(type)]),
     cast: (value) => value.replace(/::[^']+$/, ''),
   }
-  const generator = createPlainWorld({
-    script,
-    context,
-    language,
-    traits: ['primary-key', 'foreign-key', 'not-null', 'default-value'],
-    decorateName: (name) =>
-      dice.chance(2, 3) ? name : quoteIdentifier(name.replace(/^\D+/, dice.pick(NAMES))),
+  const walker = new Walker({
+    ...{ context, dice, language, privacy: 'shared' },
+    sessions: [{ name: DDL_SESSION, node: 'leader', driver }],
+    names: new Names(language, dice, false, [NAMES]),
+    hasTrait: (trait) => TRAITS.includes(trait),
+    accepts: (sql) => followStatement(state.relations, sql) !== undefined,
   })
-  return { script, generator, relations: new Map(), formerNames: [] }
+  const state: SchemaState = {
+    script: walker.episode.script,
+    walker,
+    relations: new Map(),
+    formerNames: [],
+  }
+  return state
 }
 
-/** Draws from the shared generator until the oracle can follow the result, and adds that to the plan. */
-function addChange(
-  state: SchemaState,
-  dice: Dice,
-  feature: string,
-  draw: (actor: Actor) => void,
-): void {
-  for (let left = ATTEMPTS_MAX; left > 0; left -= 1) {
-    const world = {
-      ...state.generator,
-      script: newScript([]),
-      tables: new Map(state.generator.tables),
-    }
-    draw({ world, session: DDL_SESSION, dice })
-    const plan = mapStatements(planFrom(world.script), (one) => ({ ...one, expect: 'ok' }))
-    const after = statementsOf(plan)
-      .map(({ sql }) => sql)
-      .reduce(followStatement, state.relations)
-    if (!after || plan.steps.length === 0) continue
-    state.formerNames.push(...[...state.relations.keys()].filter((name) => !after.has(name)))
-    state.script.steps.push(...plan.steps)
-    state.generator = world
-    state.relations = after
-    reach(state, feature, ...plan.features)
-    return
-  }
+/** Draws until the walk has sent a statement, which it does only if the oracle can follow the result. */
+function addChange(state: SchemaState, draw: () => void): void {
+  const { steps } = state.script
+  const { length } = steps
+  for (let left = ATTEMPTS_MAX; left > 0 && steps.length === length; left -= 1) draw()
+  const step = steps[length]
+  if (step?.kind !== 'statement') return
+  const after = followStatement(state.relations, step.statement.sql) ?? state.relations
+  steps[length] = { ...step, statement: { ...step.statement, expect: 'ok' } }
+  state.formerNames.push(...[...state.relations.keys()].filter((name) => !after.has(name)))
+  state.relations = after
 }
 
 function followStatement(before: Relations | undefined, sql: string): Relations | undefined {
@@ -124,29 +104,16 @@ function isCheckable({ columns, indexes, primaryKey, foreignKeys }: Relation): b
   )
 }
 
-function pickTable(actor: Actor): Turn {
-  return { ...actor, table: actor.dice.pick(listTables(actor)) }
+export function createTable(state: SchemaState): void {
+  addChange(state, () => state.walker.createTable(DDL_SESSION))
 }
 
-export function createTable(state: SchemaState, dice: Dice): void {
-  addChange(state, dice, 'create-table', (actor) => {
-    const blueprint = drawBlueprint(actor.world.language, actor.world.style, dice)
-    // A default on one of the other types would discard most tables.
-    const columns = blueprint.columns.slice(0, 3 + dice.below(4)).map((one) => ({
-      ...one,
-      traits: new Set([...one.traits].filter((trait) => one.isSmall || trait !== 'default-value')),
-    }))
-    // Only columns with a tiny domain can be keys.
-    columns.sort((a, b) => Number(b.isSmall) - Number(a.isSmall))
-    const primaryKey = shuffle(dice, [0, 1]).slice(dice.below(3))
-    createEmptyTable(actor, { ...blueprint, columns, primaryKey })
-  })
-}
-
-/** Adds one of the shared generator's schema changes. */
-export function changeTable(state: SchemaState, dice: Dice, name: string): void {
-  if (name !== 'drop-table' || state.generator.tables.size > 1)
-    addChange(state, dice, name, (actor) => runSchemaChange(pickTable(actor), name))
+/** Adds one of the walk's schema changes. */
+export function changeTable(state: SchemaState, name: string): void {
+  const { walker } = state
+  const operation = OPERATIONS.find((one) => one.name === name)
+  if (operation && (name !== 'drop-table' || walker.createTurn(DDL_SESSION).tables.length > 1))
+    addChange(state, () => walker.run(operation, DDL_SESSION))
 }
 
 /** The oracle knows the columns of a view only if they come straight from a table. */
@@ -156,14 +123,13 @@ export function createOrDropView(state: SchemaState, dice: Dice): void {
       dice,
       [...state.relations].filter(([, { kind }]) => kind === 'view'),
     ) ?? []
-  if (view && dice.chance(1, 2))
-    addChange(state, dice, 'drop-view', ({ world }) =>
-      send(world.script, DDL_SESSION, `DROP VIEW ${quoteIdentifier(view)}`),
-    )
-  else
-    addChange(state, dice, 'create-view', (actor) => {
-      const { world, table } = pickTable(actor)
-      const query = `SELECT ${listNames(pickSome(dice, table.columns, 3)).join(', ')} FROM ${table.name}`
-      send(world.script, DDL_SESSION, `CREATE VIEW ${createFreshName(actor, 'v')} AS ${query}`)
-    })
+  const turn = state.walker.takeTurn(DDL_SESSION)
+  if (!turn) return
+  const { table, names, send } = turn
+  const isDropped = view !== undefined && dice.chance(1, 2)
+  const query = `SELECT ${listNames(pickSome(dice, table.columns, 3)).join(', ')} FROM ${table.name}`
+  const sql = isDropped
+    ? `DROP VIEW ${quoteIdentifier(view)}`
+    : `CREATE VIEW ${names.drawNew()} AS ${query}`
+  addChange(state, () => send(sql) && reach(state, isDropped ? 'drop-view' : 'create-view'))
 }

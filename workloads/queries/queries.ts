@@ -23,10 +23,10 @@ import {
   planFrom,
   type QueryKind,
   statementsOf,
+  UNUSUAL_NAMES,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
-import { UNUSUAL_NAMES } from '../unusual-names.js'
 import { alterColumn } from './data/alters.js'
 import { createViewOrMacro } from './data/definitions.js'
 import { copyToParquet } from './data/parquet.js'
@@ -135,7 +135,7 @@ function drawPlan(context: WorkloadContext, salt: number): Plan {
     draw()(world, dice)
     return true
   }
-  createTables(world, dice, diceOf(~salt))
+  createTables(world, dice)
   for (let changes = dice.below(4); changes > 0; changes -= 1) act(() => dice.pick(TABLE_CHANGES))
   if (hasFiles) for (const table of world.tables.slice(0, 2)) copyToParquet(world, table, dice)
   const loadedAt = world.script.steps.length - 1

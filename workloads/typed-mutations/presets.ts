@@ -1,44 +1,18 @@
 import * as fc from 'fast-check'
 import {
-  addDimensionColumns,
-  applyDimensionsToStyle,
-  chooseSqlDialect,
-  type Dice,
-  type Dimension,
   defineWorkload,
   diceOf,
-  drawBlueprint,
-  drawMove,
-  drawWriteStyle,
-  filterAllowedActions,
-  OBJECT_ACTIONS,
-  type Plan,
-  RARE_FORMS,
-  resolveActions,
-  SESSION_VALUES,
-  SIZES,
-  shuffle,
-  VOLATILE_DEFAULT,
-  VOLATILE_VALUES,
-  VOLATILE_WRITE,
-  type WorkloadContext,
-  type WriteStyle,
+  drawWalk,
+  FAMILIES,
+  type OperationFamily,
+  type Workload,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
 import { listSessionValues, listVolatileValues } from './list/input-combinations.js'
 import { defineList } from './list/list.js'
 import { listRareForms } from './list/rare-forms.js'
 import { listSizes } from './list/sizes.js'
-import { buildWritePlan, type CaseOutline, CHECK_FEATURES, ORDINARY_ACTIONS } from './write-plan.js'
-
-/** A `typed-mutations` case that always has certain dimensions, and consists mostly of their moves. */
-interface Preset extends Pick<CaseOutline, 'dimensions' | 'keepsEveryWrite'> {
-  /** The moves that every case starts with. */
-  readonly first?: Dimension['actions']
-  /** The names of the ordinary actions to mix in. */
-  readonly ordinary: readonly string[]
-  readonly style: Partial<WriteStyle>
-}
+import { WRITES } from './walks.js'
 
 export const replication = defineWorkload({
   name: 'replication',
@@ -48,21 +22,8 @@ export const replication = defineWorkload({
   features: listWorkloadFeatures('replication'),
   partOf: 'typed-mutations',
   list: defineList(listVolatileValues, listSessionValues),
-  plan: generatePreset((dice, { supports }) =>
-    buildReplicationPreset(supports('on-conflict') && dice.chance(2, 3)),
-  ),
+  plan: focusOn([FAMILIES.sessions], ['volatile-default', 'temporary-table']),
 })
-
-function buildReplicationPreset(hasKeys: boolean): Preset {
-  return {
-    dimensions: [VOLATILE_VALUES, SESSION_VALUES],
-    first: [{ ...VOLATILE_WRITE, weight: 1 }, VOLATILE_DEFAULT],
-    // A server that replicates row changes instead of statements needs a separate rule for each of these.
-    ordinary: ['truncate', 'truncate', 'update', 'update', 'delete', 'insert-select', 'add-column'],
-    keepsEveryWrite: true,
-    style: { traits: new Set(hasKeys ? ['primary-key'] : []), readBackPercent: 0 },
-  }
-}
 
 export const rareStatements = defineWorkload({
   name: 'rare-statements',
@@ -72,12 +33,10 @@ export const rareStatements = defineWorkload({
   features: listWorkloadFeatures('rare-statements'),
   partOf: 'typed-mutations',
   list: defineList(listRareForms),
-  plan: generatePreset(() => ({
-    dimensions: [RARE_FORMS],
-    ordinary: ['merge-shorthand', 'index', ...OBJECT_ACTIONS.map(({ name }) => name)],
-    style: {},
-  })),
+  plan: focusOn([FAMILIES.sessions, FAMILIES.objects], ['merge-shorthand', 'temporary-object']),
 })
+
+const listLargeWrites = defineList(listSizes)
 
 export const largeWrites = defineWorkload({
   name: 'large-writes',
@@ -87,66 +46,25 @@ export const largeWrites = defineWorkload({
   requires: ['schemas'],
   features: listWorkloadFeatures('large-writes'),
   partOf: 'typed-mutations',
-  list: defineList(listSizes),
-  plan: generatePreset((dice, context) => buildLargePreset(dice.pick(SIZES), context)),
+  list: listLargeWrites,
+  plan: (context) =>
+    fc.nat().map((seed) => diceOf(seed).pick(listLargeWrites(context).listRest(seed))()),
 })
 
-function buildLargePreset(dimension: Dimension, { hasExtremeSizes }: WorkloadContext): Preset {
-  return {
-    dimensions: [dimension],
-    ordinary: ['update'],
-    style: { size: hasExtremeSizes ? 'extreme' : 'large', beginPercent: 0, traits: new Set() },
-  }
-}
-
-function generatePreset(
-  draw: (dice: Dice, context: WorkloadContext) => Preset,
-): (context: WorkloadContext) => fc.Arbitrary<Plan> {
-  return (context) =>
-    fc.nat().map((salt) => {
-      const dice = diceOf(salt)
-      const outline = drawOutline(draw(dice, context), context, dice)
-      return keepOwnFeatures(buildWritePlan(context, outline, dice), outline)
-    })
-}
-
-/** A preset claims to cover its dimensions and moves, but not the types and clauses that it happens to draw. */
-function keepOwnFeatures(plan: Plan, { dimensions, moves }: CaseOutline): Plan {
-  const own = [...dimensions, ...moves.map(({ action }) => action)].map(({ name }) => name)
-  const kept = new Set([...own, ...CHECK_FEATURES])
-  return { ...plan, features: plan.features.filter((name) => kept.has(name)) }
-}
-
-function drawOutline(preset: Preset, context: WorkloadContext, dice: Dice): CaseOutline {
-  const { dimensions, first = [], ordinary, keepsEveryWrite } = preset
-  const language = chooseSqlDialect(context)
-  const base = {
-    ...drawWriteStyle(language, filterAllowedActions(ORDINARY_ACTIONS, dimensions), dice),
-    isSmall: true,
-    sessionCount: 2,
-    beginPercent: 10,
-    stepCount: context.maxSteps,
-    ...preset.style,
-  }
-  const style = applyDimensionsToStyle(base, dimensions, dice)
-  const rest = [...dimensions.flatMap(({ actions }) => actions), ...ordinary]
-  const actions = [
-    ...resolveActions(first, ORDINARY_ACTIONS, language),
-    ...shuffle(dice, resolveActions(rest, ORDINARY_ACTIONS, language)),
+/** A short walk that has only writes and these families, and only these optional parts. */
+function focusOn(focus: readonly OperationFamily[], traits: readonly string[]): Workload['plan'] {
+  const families = [
+    WRITES,
+    ...focus.map((one) => ({ ...one, weight: WRITES.weight, isFixed: true })),
   ]
-  const blueprints = Array.from({ length: keepsEveryWrite ? 4 : 1 }, () =>
-    addDimensionColumns(
-      drawBlueprint(language, style, dice),
-      { language, style, dimensions },
-      dice,
-    ),
-  )
-  const moves = actions.map((action) => ({
-    ...drawMove(style, dice),
-    action,
-    isRequired: true,
-    finishes: true,
-    finishesWith: 'COMMIT' as const,
-  }))
-  return { style, blueprints, moves, dimensions, keepsEveryWrite, isScratch: false }
+  const hasTrait = (trait: string): boolean => traits.includes(trait)
+  return (context) =>
+    fc.nat().map((seed) =>
+      drawWalk(context, diceOf(seed), {
+        families,
+        hasTrait,
+        privacy: 'shared',
+        stepCount: context.maxSteps,
+      }),
+    )
 }

@@ -1,53 +1,37 @@
-import {
-  type Action,
-  beginTransaction,
-  finishTransaction,
-  freshNumber,
-  send,
-  statement,
-  type Turn,
-} from '../../src/building-blocks.js'
+import { type Operation, statement, type Turn } from '../../src/building-blocks.js'
 import { ANY_ORDER } from '../plan-state.js'
 
 /** In PostgreSQL, a write conflict blocks. It needs a known row and a fixed order of steps, so it gets its own table. */
-export const WAITING_WRITER: Action = {
+export const WAITING_WRITER: Operation = {
   name: 'concurrent-writers',
   kind: 'ddl',
-  weight: 4,
-  needs: ['postgres'],
+  weight: 1,
+  needs: ['postgres', 'multi-session'],
   run: writeAfterWaiting,
 }
 
-/** The second writer fails after a COMMIT and succeeds after a ROLLBACK. */
-function writeAfterWaiting(first: Turn): void {
-  const { world, dice } = first
-  const { script, language, style } = world
-  if (style.sessionCount === 1 || script.sessions.length === 1) return
-  const second = {
-    ...first,
-    session: dice.pick(script.sessions.filter(({ name }) => name !== first.session)).name,
-  }
-  const table = `w${freshNumber(world)}`
-  const isInsert = language.hasKeys && dice.chance(1, 2)
-  const write = (n: number) =>
+/** The second writer fails after a COMMIT and succeeds after a ROLLBACK. The model would not wait, so it gets none of this. */
+function writeAfterWaiting({ episode, session, dice, language }: Turn): void {
+  if (episode.open.size > 0 || session === 'peer') return
+  const second = session === 'a' ? 'b' : 'a'
+  const table = `waiting${episode.script.steps.length}`
+  const isInsert = language.has('on-conflict') && dice.chance(1, 2)
+  const write = (n: number): string =>
     isInsert ? `INSERT INTO ${table} VALUES (1, ${n})` : `UPDATE ${table} SET n = n + ${n}`
-  send(
-    script,
-    first.session,
-    `CREATE TABLE ${table} (k INTEGER${isInsert ? ' PRIMARY KEY' : ''}, n INTEGER)`,
-  )
-  send(script, first.session, `INSERT INTO ${table} VALUES (0, 0)`)
-  beginTransaction(first)
-  beginTransaction(second)
-  send(script, first.session, statement(write(1), { expect: 'ok' }))
   const isCommitted = dice.chance(2, 3)
-  finishTransaction(first, isCommitted ? 'COMMIT' : 'ROLLBACK')
   const conflict = isInsert ? 'constraint' : 'transaction'
-  send(
-    script,
-    second.session,
-    statement(write(10), { expect: isCommitted ? conflict : 'ok', waits: true }),
+  episode.add(
+    session,
+    statement(`CREATE TABLE ${table} (k INTEGER${isInsert ? ' PRIMARY KEY' : ''}, n INTEGER)`),
   )
-  finishTransaction(second)
-  send(script, second.session, statement(`SELECT k, n FROM ${table}`, { compare: ANY_ORDER }))
+  episode.add(session, statement(`INSERT INTO ${table} VALUES (0, 0)`))
+  for (const one of [session, second]) {
+    episode.add(one, statement('BEGIN', { postgres: 'BEGIN ISOLATION LEVEL REPEATABLE READ' }))
+    episode.add(one, statement(`SELECT count(*) AS row_count FROM ${table}`))
+  }
+  episode.add(session, statement(write(1), { expect: 'ok' }))
+  episode.add(session, statement(isCommitted ? 'COMMIT' : 'ROLLBACK'))
+  episode.add(second, statement(write(10), { expect: isCommitted ? conflict : 'ok', waits: true }))
+  episode.add(second, statement(dice.pick(['COMMIT', 'ROLLBACK'])))
+  episode.add(second, statement(`SELECT k, n FROM ${table}`, { compare: ANY_ORDER }))
 }

@@ -2,8 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs'
 import { constants, tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { resolveCompiledProgram } from '../../core/files/package-folder.js'
 import { RESULT_FILE_VARIABLE } from '../../report/terminal/summary.js'
-import { resolveCompiledProgram } from '../../targets/processes/package-folder.js'
 
 /**
  * Runs a goldeneye command in a child process, so that the gate survives a crash, and forwards its

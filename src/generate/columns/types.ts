@@ -1,5 +1,5 @@
 import { assert } from '../../core/errors.js'
-import { NUMBERS } from './numbers.js'
+import { defineDecimalType, NUMBERS } from './numbers.js'
 import { type ScalarType, scalar } from './scalar.js'
 import { TEXTS } from './texts.js'
 import { TIMES } from './times.js'
@@ -102,8 +102,10 @@ export function columnType(name: string): ScalarType {
   return type
 }
 
-/** Like `columnType` without the values. Also accepts any list, map or struct type. */
+/** Like `columnType` without the values, for any type. */
 export function describeType(name: string): Omit<ScalarType, 'edges' | 'ordinary'> {
-  const kind = name.endsWith('[]') ? 'list' : /^(?:STRUCT|MAP)\b/.exec(name)?.[0].toLowerCase()
-  return kind && !byName.has(name) ? defineNestedType(name, `type-${kind}`, []) : columnType(name)
+  const [, width, scale] = /^DECIMAL\((\d+),(\d+)\)$/.exec(name) ?? []
+  if (width) return defineDecimalType(Number(width), Number(scale))
+  const kind = name.endsWith(']') ? 'list' : /^\w*/.exec(name)?.[0].toLowerCase()
+  return byName.get(name) ?? defineNestedType(name, `type-${kind}`, [])
 }

@@ -1,6 +1,6 @@
 import type { Step } from '../../core/plan.js'
 import { listIdentifiers } from '../../sql/identifiers.js'
-import type { GivenColumn, GivenTable } from '../writes/given-tables.js'
+import type { GivenColumn, GivenTable } from '../walk/given-tables.js'
 import { getSql, type Steps } from './steps.js'
 
 export interface ValueType {

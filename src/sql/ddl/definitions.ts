@@ -5,6 +5,7 @@ export interface ColumnDefinition {
   readonly name: string
   readonly type: string
   readonly defaultValue?: string
+  readonly isGenerated?: true
 }
 
 /** A constraint or an index. */
@@ -50,9 +51,12 @@ export function readTableElement(sql: SqlText): Definitions {
   const find = (phrase: string) => clauses.find((clause) => clause.isAt(0, phrase))
   const name = sql.slice(0, nameEnd)
   const type = sql.slice(nameEnd, starts[0])
+  const generated = find('AS') && { isGenerated: true as const }
   const own = find('FOREIGN KEY')?.readList(2).items.map(getText) ?? [name]
   return mergeDefinitions([
-    { columns: name ? [{ name, type, defaultValue: find('DEFAULT')?.slice(1) }] : [] },
+    {
+      columns: name ? [{ name, type, defaultValue: find('DEFAULT')?.slice(1), ...generated }] : [],
+    },
     ...clauses.map((clause) => readClause(clause, own)),
   ])
 }

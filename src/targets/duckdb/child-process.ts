@@ -1,6 +1,7 @@
 import { fork, type ChildProcess as NodeProcess } from 'node:child_process'
 import type { Socket } from 'node:net'
 import { homeDirectory } from '../../core/files/home-directory.js'
+import { buildYarnPnpArguments, resolveCompiledProgram } from '../../core/files/package-folder.js'
 import type { Outcome } from '../../core/outcome.js'
 import { Channel } from '../processes/channel.js'
 import {
@@ -8,7 +9,6 @@ import {
   keepIdleProcess,
   takeIdleProcess,
 } from '../processes/idle-processes.js'
-import { buildYarnPnpArguments, resolveCompiledProgram } from '../processes/package-folder.js'
 import { THREAD_POOL_SIZE, WAKING_FD } from './idle-threads.js'
 import type {
   DuckDBProcessAnswer,

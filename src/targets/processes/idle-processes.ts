@@ -15,6 +15,10 @@ function getIdleProcesses(): Map<string, ChildProcess[]> | undefined {
   return (globalThis as { [IDLE_PROCESSES]?: Map<string, ChildProcess[]> })[IDLE_PROCESSES]
 }
 
+export function enableIdleProcesses(): void {
+  Object.assign(globalThis, { [IDLE_PROCESSES]: new Map() })
+}
+
 /** Whether `keepIdleProcess` has room for this kind. Processes of one kind must be interchangeable. */
 export function canKeepIdleProcess(kind: string): boolean {
   const idle = getIdleProcesses()

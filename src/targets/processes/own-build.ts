@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Build } from '../../core/build.js'
-import { findPackageFolder } from './package-folder.js'
+import { findPackageFolder } from '../../core/files/package-folder.js'
 
 /** scripts/bundle.mjs replaces this name with the commit. It is not defined if the sources run directly. */
 declare const BUILD_COMMIT: string | undefined

@@ -86,19 +86,16 @@ export function addSharedWrite(world: World, dice: Dice): void {
   const table = dice.pick(world.tables)
   const columns = table.columns.map(({ sql: name, type }) => {
     const domain = getDomain(world, type, dice)
-    const values =
+    const allowed =
       name === 'k'
         ? [0, 1, 2, 3, 4].map((at) => String(table.rows + at))
         : domain.literals.map(toText)
-    return { name, type: domain.type.sql, values, isRequired: !table.changeable.includes(name) }
+    return { name, type: domain.type.sql, allowed, isRequired: !table.changeable.includes(name) }
   })
   // The generator assumes that different texts are different values.
   if (table.columns.some(({ type }) => type === 'nocase')) return
   const given = { name: table.name, columns, keys: table.keys && [table.keys] }
-  const [write] = createWriteGenerator([given], {
-    context: world.context,
-    dice: diceOf(dice.below(2 ** 31)),
-  }).next()
+  const write = createWriteGenerator([given], world.context, diceOf(dice.below(2 ** 31))).next()
   // Its deletes often empty the table.
   if (!write || /\b(?:DELETE FROM|TRUNCATE)\b/.test(write.sql)) return
   reach(world, 'any-write')

@@ -1,8 +1,4 @@
 import {
-  type Actor,
-  createEmptyTable,
-  createIndexOn,
-  createPlainWorld,
   type Dice,
   drawSome,
   type Operand,
@@ -11,7 +7,7 @@ import {
   shuffle,
 } from '../../../src/building-blocks.js'
 import type { Domain } from '../world.js'
-import { sendChange, type World, WRITER } from '../world.js'
+import { sendChange, type World } from '../world.js'
 import { drawCells, drawDistribution, getDomain } from './domains.js'
 
 /** Servers often lack these types. A separate table keeps the other queries running. */
@@ -40,16 +36,13 @@ interface DrawnColumn {
 
 /**
  * Chooses the types and rows that the queries need: tables are mostly small, some empty, some larger
- * than a vector. The shared generator defines them, with `ddlDice`, so that its changes leave a seed's queries alone.
+ * than a vector.
  */
-export function createTables(world: World, dice: Dice, ddlDice: Dice): void {
-  const { script, context } = world
-  const generator = createPlainWorld({ script, context })
-  const author = { world: generator, session: WRITER, dice: ddlDice }
+export function createTables(world: World, dice: Dice): void {
   const available = world.swarm.vocabulary.types.map(({ key }) => key)
   const layouts = (world.swarm.isDense ? drawDenseLayouts : drawWideLayouts)(available, dice)
   for (const [index, types] of layouts.entries())
-    createTable(world, { author, index, types, hasKey: index === 0 || dice.chance(1, 2) }, dice)
+    createTable(world, { index, types, hasKey: index === 0 || dice.chance(1, 2) }, dice)
   world.tables.sort((a, b) => Number(b.keys !== undefined) - Number(a.keys !== undefined))
 }
 
@@ -74,7 +67,6 @@ function drawWideLayouts(available: readonly string[], dice: Dice): readonly str
 }
 
 interface TableLayout {
-  readonly author: Actor
   readonly index: number
   /** The column types, in addition to the INTEGER column that every table has. */
   readonly types: readonly string[]
@@ -83,11 +75,7 @@ interface TableLayout {
 
 const KEY: Operand = { sql: 'k', type: 'i32', hasEdges: false, values: ['1', '2', '3', '4'] }
 
-function createTable(
-  world: World,
-  { author, index, types, hasKey }: TableLayout,
-  dice: Dice,
-): void {
+function createTable(world: World, { index, types, hasKey }: TableLayout, dice: Dice): void {
   const name = `t${index}`
   const columns = ['i32', ...new Set(types)].map((key, at): DrawnColumn => {
     const [domain, isNullable] = [getDomain(world, key, dice), dice.chance(4, 5)]
@@ -99,22 +87,16 @@ function createTable(
     }
   })
   const isPrimary = hasKey && dice.chance(1, 2)
-  const describe = (fixedName: string, type: string, isNullable: boolean) => ({
-    fixedName,
-    type,
-    isSmall: fixedName === 'k',
-    traits: new Set(isNullable ? [] : ['not-null' as const]),
-  })
-  const blueprint = {
-    columns: [
-      ...(hasKey ? [describe('k', 'INTEGER', isPrimary)] : []),
-      ...columns.map((one) => describe(one.name, one.domain.type.sql, one.isNullable)),
-    ],
-    primaryKey: isPrimary ? [0] : [],
-    uniqueKeys: hasKey ? [[0]] : [],
-    isTemporary: world.isTemporary,
-  }
-  const turn = createEmptyTable(author, blueprint, { id: index, name })
+  const definitions = [
+    ...(hasKey ? [`k INTEGER ${isPrimary ? 'PRIMARY KEY' : 'NOT NULL UNIQUE'}`] : []),
+    ...columns.map(
+      (one) => `${one.name} ${one.domain.type.sql}${one.isNullable ? '' : ' NOT NULL'}`,
+    ),
+  ]
+  sendChange(
+    world,
+    `CREATE ${world.isTemporary ? 'TEMP ' : ''}TABLE ${name} (${definitions.join(', ')})`,
+  )
   const rows = drawRowCount(world, index, dice)
   if (rows > 0)
     sendChange(world, `INSERT INTO ${name} ${drawContents(columns, { hasKey, rows }, dice)}`)
@@ -140,10 +122,12 @@ function createTable(
     changeable: columns.filter(({ isNullable }) => isNullable).map((column) => column.name),
     hasIndex: indexed.length > 0,
   })
-  const terms = indexed.flatMap((one) =>
-    turn.table.columns.filter((column) => column.name === one.name),
+  if (indexed.length === 0) return
+  reach(world, 'index')
+  sendChange(
+    world,
+    `CREATE INDEX ${name}_index ON ${name} (${indexed.map((one) => one.name).join(', ')})`,
   )
-  if (terms.length > 0) createIndexOn(turn, terms)
 }
 
 export function toOperand(sql: string, { type, hasEdges, values }: Domain): Operand {

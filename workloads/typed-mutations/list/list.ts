@@ -5,7 +5,7 @@ import {
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
 import { listFileCases } from '../stored/list.js'
-import { drawWalk } from '../walk/walk.js'
+import { drawLongWalk } from '../walks.js'
 import { listSessionValues, listVolatileValues } from './input-combinations.js'
 import { listClauses } from './inventory/clauses.js'
 import { listFailingBatches } from './inventory/failing-batches.js'
@@ -61,7 +61,7 @@ export function defineList(
 export function listTypedMutations(subject: WorkloadContext): CaseList {
   return {
     ...defineList(...FAMILIES, listFurtherPostgresForms, ...INVENTORY)(subject),
-    drawLonger: (seed, number) => drawWalk(seed, subject, number),
+    drawLonger: (seed, number) => drawLongWalk(seed, subject, number),
     stored: listFileCases(subject),
   }
 }

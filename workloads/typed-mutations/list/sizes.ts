@@ -2,9 +2,7 @@ import {
   cross,
   type Entry,
   type Family,
-  IDLE_MS_MAX,
   listEntries,
-  SIZE_THRESHOLDS,
   statement,
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
@@ -13,11 +11,28 @@ import { COMMON_SHAPES } from './shapes.js'
 import { readUnlessStateIsRead } from './table-combinations.js'
 import { copyIn, integer, text, type Write } from './writes.js'
 
+const SIZES_MAX = {
+  /** The usual limit of a log entry. */
+  valueBytes: 1_048_576,
+  /** Some libraries allow 999. */
+  parameters: 1030,
+  columns: 257,
+  copyRows: 10_001,
+  /** A cluster may commit each statement of a batch separately, and the batch has one timeout. */
+  batchStatements: 257,
+  /** DuckDB's row groups have 122,880 rows. */
+  tableRows: 122_881,
+}
+
+/** These can stall an ordinary server, so only a user who names `large-writes` gets them. */
+const EXTREME_SIZES = { parameters: 32_770, batchStatements: 1025, tableRows: 245_761 }
+
+/** Just above the usual intervals of heartbeats, leases and background flushes. */
+const IDLE_MS_MAX = 5500
+
 /** Writes to the table `t#` that exceed a usual limit of buffers, log entries or idle time. */
 interface Size extends Entry {
-  readonly write: (
-    sizes: Readonly<Record<keyof typeof SIZE_THRESHOLDS, number>>,
-  ) => readonly Write[]
+  readonly write: (sizes: Readonly<typeof SIZES_MAX>) => readonly Write[]
 }
 
 const INSERT = 'INSERT INTO t# (k, v)'
@@ -113,14 +128,8 @@ function chooseSizes(
   { hasExtremeSizes }: WorkloadContext,
   isBasic: boolean,
 ): Parameters<Size['write']>[0] {
-  const entries = Object.entries(SIZE_THRESHOLDS).map(([name, { large, extreme = large }]) => [
-    name,
-    Math.max(...(hasExtremeSizes ? extreme : large)),
-  ])
-  return {
-    ...Object.fromEntries(entries),
-    ...(isBasic && !hasExtremeSizes && { batchStatements: BASIC_BATCH_STATEMENTS }),
-  }
+  if (hasExtremeSizes) return { ...SIZES_MAX, ...EXTREME_SIZES }
+  return { ...SIZES_MAX, ...(isBasic && { batchStatements: BASIC_BATCH_STATEMENTS }) }
 }
 
 function copyManyRows(count: number): ReturnType<typeof copyIn> {

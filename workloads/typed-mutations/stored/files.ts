@@ -21,7 +21,7 @@ import {
   toStep,
   VOLATILE_ROWS,
 } from '../../../src/building-blocks.js'
-import { CHECK_FEATURES } from '../write-plan.js'
+import { CHECK_FEATURES } from '../walks.js'
 import { drawStatisticsReads } from './statistics.js'
 
 const OPERATIONS: readonly FileOperation[] = ['checkpoint', 'reopen', 'wal-replay']

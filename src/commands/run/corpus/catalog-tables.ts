@@ -74,7 +74,7 @@ async function describeColumn(
   }
   const [, width, scale] = /^DECIMAL\((\d+),(\d+)\)$/.exec(column.type) ?? []
   const isRestricted = described.checks.length > 0 || Number(width) - Number(scale) < 2
-  return isRestricted ? { ...described, values: await findValidValues(described, run) } : described
+  return isRestricted ? { ...described, allowed: await findValidValues(described, run) } : described
 }
 
 function listChecks(

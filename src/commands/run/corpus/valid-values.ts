@@ -81,7 +81,7 @@ export class FilterEvaluator {
     const candidates =
       usesClock && classifyValues(type) === 'date'
         ? ['1950-01-01', '1951-01-01', '2150-01-01', '2151-01-01']
-        : [...listCandidates(type, constants, FILTERED_VARIANTS), ...(column?.values ?? [])]
+        : [...listCandidates(type, constants, FILTERED_VARIANTS), ...(column?.allowed ?? [])]
     const tested = await this.query(
       buildTestQuery(column ?? { name: 'p', type, checks: [] }, candidates, tests),
     )

@@ -1,6 +1,6 @@
 import { listIdentifiers } from '../../../sql/identifiers.js'
 import type { SqlText } from '../../../sql/sql-text.js'
-import { resolveType } from '../../writes/given-tables.js'
+import { resolveType } from '../../columns/resolve-type.js'
 import { getElementType, isList } from '../rows/values.js'
 import type { CatalogTable, ValueType } from '../schema.js'
 import type { Term } from './scope.js'

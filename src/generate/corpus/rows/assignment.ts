@@ -92,7 +92,7 @@ export class Assignment {
     const numbers = isNew ? [this.takeNumber()] : COMMON_VALUES
     const ordinary = numbers.map((n) => printNthValue(type, n))
     const near = bounds.flatMap(({ value }) => [value, ...listNeighbors(type, value)])
-    const valid = variable.slots.find(({ column }) => column?.values?.length)?.column?.values
+    const valid = variable.slots.find(({ column }) => column?.allowed?.length)?.column?.allowed
     const candidates =
       variable.filters.length > 0 ? variable.filters.flat() : (valid ?? [...ordinary, ...near])
     const needsValue =

@@ -1,6 +1,6 @@
 import { significantTokens } from '../../../sql/lexer.js'
 import { parseStringLiteral } from '../../../sql/string-value.js'
-import { resolveType } from '../../writes/given-tables.js'
+import { resolveType } from '../../columns/resolve-type.js'
 import { classifyValues, getElementType, listNeighbors, printNthValue } from './values.js'
 
 const LITERALS_MAX = 40

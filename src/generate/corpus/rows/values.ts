@@ -1,8 +1,7 @@
 import { quoteString } from '../../../sql/identifiers.js'
 import { formatTextLiteral } from '../../../sql/parameters.js'
+import { resolveType } from '../../columns/resolve-type.js'
 import { COLUMN_TYPES } from '../../columns/types.js'
-import { resolveType } from '../../writes/given-tables.js'
-import { printSmallValue } from '../../writes/small-types.js'
 import type { ValueType } from '../schema.js'
 
 /** Whether a type is a list of scalars. The generator chooses one element for such a list. */
@@ -28,9 +27,9 @@ export function classifyValues(listOrScalar: string): string {
 export function printNthValue(type: string, n: number): string | null {
   const family = classifyValues(type)
   if (family === 'number') return String(n % findNumberLimit(type))
-  if (family === 'date') return printSmallValue({ type: 'DATE' }, n)
+  if (family === 'date') return new Date(Date.UTC(2000, 0, 1 + n)).toISOString().slice(0, 10)
   if (type === 'VARCHAR' || type === 'BLOB') return (n + 9).toString(36)
-  if (type === 'UUID') return printSmallValue({ type }, n)
+  if (type === 'UUID') return `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`
   if (type === 'BOOLEAN') return String(n % 2 === 1)
   if (type === 'JSON') return `{"n":${n}}`
   if (type === 'INTERVAL') return `${n} days`
