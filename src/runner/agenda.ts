@@ -180,7 +180,7 @@ export class Agenda {
     const tracks = TRACKS.filter(
       (one) => this.tracks.includes(one) || (hasSmoke && one === 'other'),
     )
-    const ranked = [...(this.isWalkOverdue ? (['walk'] as const) : []), ...this.shares.rank(tracks)]
+    const ranked = this.shares.rank(tracks)
     // A workload's first case is worth more than another case of a cluster workload.
     const isClusterLast = this.hasUntried('other') && !this.hasUntried('cluster')
     return isClusterLast ? [...ranked.filter((one) => one !== 'cluster'), 'cluster'] : ranked

@@ -4,7 +4,7 @@ import type { Track } from './tracks.js'
 const SMOKE_SHARE = 1 / 3
 
 /** The shares in the testing time. `faults` has cases only with `--faults`. */
-const SHARES = { walk: 1 / 4, faults: 1 / 3 } as const
+const SHARES = { walk: 1 / 2, faults: 1 / 3 } as const
 /** The other tracks divide what is left by these weights. */
 const WEIGHTS = { main: 11, cluster: 3, other: 2 } as const
 

@@ -22,7 +22,7 @@ export const replication = defineWorkload({
   features: listWorkloadFeatures('replication'),
   partOf: 'typed-mutations',
   list: defineList(listVolatileValues, listSessionValues),
-  plan: focusOn([FAMILIES.sessions], ['volatile-default', 'temporary-table']),
+  plan: focusOn([FAMILIES.sessions], ['volatile-column', 'temporary-table']),
 })
 
 export const rareStatements = defineWorkload({

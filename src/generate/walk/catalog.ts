@@ -12,23 +12,30 @@ type Query = (session: string, sql: string) => readonly Row[] | undefined
 const TABLES = `SELECT database_name, schema_name, table_name, sql, table_oid::VARCHAR, current_database(), current_schema() FROM duckdb_tables()
 UNION ALL SELECT NULL, NULL, NULL, sql, table_oid::VARCHAR, NULL, NULL FROM duckdb_indexes() WHERE is_unique`
 
+const AGE_MAX = 2
+
 /** Reads the tables that a session sees from the model, and keeps them until a statement may have changed them. */
 export class Catalog {
   private readonly tables = new Map<string, readonly Table[] | undefined>()
-  private readonly rows = new Map<string, readonly Row[]>()
+  private readonly rows = new Map<
+    string,
+    { definition: string; rows: readonly Row[]; age: number }
+  >()
   /** The result of DESCRIBE for each definition. */
   private readonly columns = new Map<string, readonly Row[]>()
 
   constructor(private readonly query: Query) {}
 
-  forgetAll(): void {
-    this.rows.clear()
+  forgetTables(): void {
     this.tables.clear()
   }
 
-  /** Without a name, it forgets the rows of every table. */
-  forgetRows(name?: string): void {
+  /** Without a name, it forgets the rows of every table. Most rows outlive a few INSERTs and UPDATEs, so those need no new read. */
+  forgetRows(name?: string, kind = ''): void {
+    const read = this.rows.get(name ?? '')
     if (name === undefined) this.rows.clear()
+    else if (read && read.rows.length > 2 && read.age < AGE_MAX && /^(?:INSERT|UPDATE)$/.test(kind))
+      read.age += 1
     else this.rows.delete(name)
   }
 
@@ -66,11 +73,13 @@ export class Catalog {
     const visible = all.filter(([column]) => column !== VOLATILE_COLUMN)
     const names = visible.map(([column]) => printName(column ?? ''))
     const texts = names.map((column) => `${column}::VARCHAR`).join(', ')
-    const readRows = (): readonly Row[] =>
-      this.rows.getOrInsertComputed(
-        name,
-        () => this.query(session, `SELECT ${texts} FROM ${name} LIMIT ${MANY_ROWS}`) ?? [],
-      )
+    const readRows = (): readonly Row[] => {
+      if (this.rows.get(name)?.definition !== definition) {
+        const rows = this.query(session, `SELECT ${texts} FROM ${name} LIMIT ${MANY_ROWS}`) ?? []
+        this.rows.set(name, { definition, rows, age: 0 })
+      }
+      return this.rows.get(name)?.rows ?? []
+    }
     const declared = [definition, ...indexes].flatMap(
       (one) => readDdl(one.replaceAll(/\$\{[^}]*\}/g, 's')) ?? [],
     )

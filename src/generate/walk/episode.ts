@@ -13,7 +13,7 @@ import type { KnownObject, Table } from './scene.js'
 const REWINDS_MAX = 4
 
 const MAY_CHANGE_TABLES =
-  /^(?:(?:CREATE|ALTER|DROP)[A-Z ]* (?:TABLE|INDEX|SCHEMA|TYPE|SEQUENCE)|ATTACH|DETACH|USE|(?:RE)?SET search_path|COPY FROM) ?/
+  /^(?:EXPLAIN ANALYZE )?(?:(?:CREATE|ALTER|DROP)[A-Z ]* (?:TABLE|INDEX|SCHEMA|TYPE|SEQUENCE)|ATTACH|DETACH|USE|(?:RE)?SET search_path|COPY FROM) ?/
 
 export interface Transaction {
   isAborted?: boolean
@@ -85,8 +85,12 @@ export class Episode implements Disposable {
     if (outcome?.kind === 'rows' || outcome?.kind === 'done') {
       if (kind === 'BEGIN') this.open.set(session, { hasOwnTables: this.open.size > 0 })
       else if (kind === 'COMMIT' || kind === 'ROLLBACK') this.endTransaction(session, kind)
-      else if (MAY_CHANGE_TABLES.test(sent.sql)) this.redefine()
-      else if (kind !== 'SELECT') this.catalog.forgetRows(readTarget(sent.sql)?.text)
+      else if (!/^(?:SELECT|SET|RESET|COMMENT|PREPARE)$/.test(kind))
+        this.catalog.forgetRows(
+          readTarget(sent.sql)?.text,
+          /generate_series/.test(sent.sql) ? '' : kind,
+        )
+      if (MAY_CHANGE_TABLES.test(sent.sql)) this.redefine()
       this.keep(step)
       return true
     }
@@ -96,10 +100,12 @@ export class Episode implements Disposable {
     return false
   }
 
-  /** Sends all of these statements, or none. */
+  /** Sends all of these statements, or none. Only a query may fail without that. */
   sendAll(session: string, statements: readonly Statement[]): boolean {
     const start = this.script.steps.length
-    const isDone = statements.every((one) => this.send(session, one))
+    const isDone = statements.every(
+      (one) => this.send(session, one) || /^SELECT|FORMAT parquet/.test(one.sql),
+    )
     if (!isDone && this.script.steps.length > start) this.rewind(start)
     return isDone
   }
@@ -158,7 +164,7 @@ export class Episode implements Disposable {
 
   /** Each open transaction sees other tables once it ends. */
   private redefine(): void {
-    this.catalog.forgetAll()
+    this.catalog.forgetTables()
     for (const transaction of this.open.values()) transaction.hasOwnTables = true
   }
 
@@ -166,7 +172,7 @@ export class Episode implements Disposable {
     const { hasOwnTables, isAborted } = this.open.get(session) ?? {}
     this.open.delete(session)
     if (hasOwnTables) this.redefine()
-    else if (isAborted || how === 'ROLLBACK') this.catalog.forgetRows()
+    if (isAborted || how === 'ROLLBACK') this.catalog.forgetRows()
   }
 
   private keep(step: Step): void {

@@ -5,7 +5,6 @@ import { listIdentifiers } from '../../sql/identifiers.js'
 import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { describeType } from '../columns/types.js'
-import { NAMES_VOLATILE_COLUMN } from '../combinations/listed-plan.js'
 import type { Dice } from '../dice.js'
 import { reach } from '../plan-state.js'
 import { pickAny } from '../swarm.js'
@@ -206,9 +205,8 @@ export class Walker implements Disposable {
         (hasSequence(table) && /\b(?:INSERT|COPY)\b/.test(text)) ||
         (kind === 'EXECUTE' && episode.objects.some((one) => one.kind === 'SEQUENCE')))
     if (draws && (episode.open.has(session) || !episode.canRewind)) return false
-    const isVolatile = kind === 'CREATE TABLE' && NAMES_VOLATILE_COLUMN.test(text)
     const mustSucceed = draws && kind !== 'CREATE TABLE' && kind !== 'ALTER TABLE'
-    const isDone = episode.send(session, isVolatile ? { ...sent, mayReject: true } : sent, {
+    const isDone = episode.send(session, sent, {
       mayFail,
       failsEverywhere,
       mustSucceed,

@@ -88,14 +88,17 @@ function detach(turn: Turn): void {
 function use(turn: Turn): void {
   const { dice, objects, send } = turn
   const schema =
-    dice.chance(1, 4) &&
+    dice.chance(1, 2) &&
     pickAny(
       dice,
       objects.filter(({ kind }) => kind === 'SCHEMA'),
     )
   const { name } = schema || pickDatabase(turn)
-  const path = schema ? name : `${name}.main`
-  if (send(dice.chance(3, 4) ? `USE ${name}` : `SET search_path = '${path}'`) && !schema)
+  const path = [
+    schema ? name : `${name}.main`,
+    ...(dice.chance(1, 2) && !name.includes('db:') ? ['${schema}'] : []),
+  ].join()
+  if (send(dice.chance(2, 3) ? `USE ${name}` : `SET search_path = '${path}'`) && !schema)
     send(`SELECT current_database() = '${name}' AS is_default`, { compare: ONE_ROW })
 }
 

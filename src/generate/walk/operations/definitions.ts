@@ -5,7 +5,6 @@ import { pickAny, pickSome, shuffle } from '../../swarm.js'
 import type { Turn } from '../operation.js'
 import { drawExpression, typed } from '../pools/expressions.js'
 import { type DrawnType, isComparable, isInteger } from '../pools/types.js'
-import { drawVolatileCall } from '../pools/volatile.js'
 import { type Column, listNames, type Scene } from '../scene.js'
 import { type Part, q, words } from '../sql.js'
 
@@ -73,8 +72,7 @@ export function drawTableElements(turn: Turn, prefix: string): Part {
           ...inline.map((one) => one.columns[0] === column.name && one.inColumn),
         ),
   )
-  const isVolatile = !language.isLake && uses('volatile-default')
-  const volatile = isVolatile && `${VOLATILE_COLUMN} VARCHAR DEFAULT ${drawVolatileCall(turn)}`
+  const volatile = !language.isLake && uses('volatile-column', 2) && `${VOLATILE_COLUMN} VARCHAR`
   const rest = constraints
     .filter((one) => !inline.includes(one))
     .map(({ inTable }) =>
@@ -91,10 +89,7 @@ interface Constraint {
 
 /** The columns that DuckDB can index. */
 export function listIndexable({ language }: Scene, columns: readonly Column[]): readonly Column[] {
-  return columns.filter(
-    ({ type, isGenerated }) =>
-      !isGenerated && isComparable(type, language) && !describeType(type).nested,
-  )
+  return columns.filter(({ type }) => isComparable(type, language) && !describeType(type).nested)
 }
 
 function drawConstraints(
@@ -106,7 +101,7 @@ function drawConstraints(
   const indexable = listIndexable(turn, columns)
   if (indexable.length === 0) return []
   const drawKey = (kind: string): Constraint => {
-    const key = listNames(pickSome(dice, indexable, dice.pick([1, 1, 3])))
+    const key = listNames(pickSome(dice, indexable, dice.pick([1, 1, 3, 8])))
     return { columns: key, inColumn: kind, inTable: q`${kind} (${key})` }
   }
   const drawCheck = (): Constraint[] => {

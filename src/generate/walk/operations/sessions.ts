@@ -7,6 +7,7 @@ import type { Operation, Turn, Write } from '../operation.js'
 import { drawFilter, typed } from '../pools/expressions.js'
 import { drawVolatileCall } from '../pools/volatile.js'
 import { type Part, printSql, q, type Value } from '../sql.js'
+import { CREATE_TABLE_AS } from './tables.js'
 import { WRITES } from './writes.js'
 
 /** A session setting, its usual value, another value, and an expression that depends on it. */
@@ -44,7 +45,7 @@ export const SESSION_OPERATIONS: readonly Operation[] = [
   { name: 'session-variable', kind: 'read', weight: 2, needs: ['plain'], run: setVariable },
   { name: 'prepare-in-sql', kind: 'change', weight: 2, needs: ['plain'], run: prepareWrite },
   { name: 'execute-again', kind: 'change', weight: 2, needs: ['plain'], run: executeAgain },
-  { name: 'explained-write', kind: 'change', weight: 1, needs: ['plain'], run: explainWrite },
+  { name: 'explained-write', kind: 'change', weight: 1, needs: ['plain'], run: explainChange },
   { name: 'volatile-write', kind: 'change', weight: 2, run: writeVolatileValue },
   { name: 'failing-statement', kind: 'read', weight: 3, run: sendFailingStatement },
 ]
@@ -108,16 +109,24 @@ function executeAgain({ objects, dice, session, send }: Turn): void {
     )
 }
 
-/** EXPLAIN must not run the write, and EXPLAIN ANALYZE must. */
-function explainWrite(turn: Turn): void {
-  const write = drawPlainWrite(turn)
-  if (write) turn.send(q`${turn.dice.pick(['EXPLAIN', 'EXPLAIN ANALYZE'])} ${write}`, OPTIONAL)
+/** EXPLAIN must not run the statement, and EXPLAIN ANALYZE must. */
+function explainChange(turn: Turn): void {
+  const { dice } = turn
+  const verb = dice.pick(['EXPLAIN', 'EXPLAIN ANALYZE', 'EXPLAIN ANALYZE'])
+  const send: Turn['send'] = (sql) => !!sql && turn.send(q`${verb} ${sql}`, OPTIONAL)
+  if (dice.chance(1, 2)) send(drawPlainWrite(turn))
+  else CREATE_TABLE_AS.run({ ...turn, send })
 }
 
+/** Every later INSERT that the walk draws leaves the column to its default. */
 function writeVolatileValue(turn: Turn): void {
-  const { table, send } = turn
+  const { table, dice, send } = turn
   const call = drawVolatileCall(turn)
-  if (table.isVolatile)
+  if (!table.isVolatile) return
+  // An ALTER takes an exclusive lock in PostgreSQL.
+  if (dice.chance(1, 2) && turn.episode.open.size === 0)
+    send(`ALTER TABLE ${table.name} ALTER ${VOLATILE_COLUMN} SET DEFAULT ${call}`, OPTIONAL)
+  else
     send(
       q`UPDATE ${table.name} SET ${VOLATILE_COLUMN} = ${call} WHERE ${drawFilter(turn)}`,
       OPTIONAL,

@@ -15,12 +15,14 @@ export const CREATE_TABLE: Operation = defineStatement(
   { weight: 3 },
 )
 
+export const CREATE_TABLE_AS: Operation = defineStatement(
+  'create-table-as',
+  (turn) => turn.tables.length < TABLES_MAX && drawCreate(turn, () => drawCopy(turn)),
+)
+
 export const TABLE_OPERATIONS: readonly Operation[] = [
   CREATE_TABLE,
-  defineStatement(
-    'create-table-as',
-    (turn) => turn.tables.length < TABLES_MAX && drawCreate(turn, () => drawCopy(turn)),
-  ),
+  CREATE_TABLE_AS,
   defineStatement('table-replaced', drawReplacement, { needs: ['duckdb-types'] }),
   defineStatement('drop-table', drawDrop, { weight: 3 }),
   {
@@ -31,13 +33,17 @@ export const TABLE_OPERATIONS: readonly Operation[] = [
     needs: ['on-conflict'],
     run: createIndex,
   },
-  defineStatement('drop-index', ({ objects, dice }) => {
-    const index = pickAny(
-      dice,
-      objects.filter(({ kind }) => kind === 'INDEX'),
-    )
-    return index && words('DROP INDEX', dice.chance(1, 3) && 'IF EXISTS', index.name)
-  }),
+  defineStatement(
+    'drop-index',
+    ({ objects, dice }) => {
+      const index = pickAny(
+        dice,
+        objects.filter(({ kind }) => kind === 'INDEX'),
+      )
+      return index && words('DROP INDEX', dice.chance(1, 3) && 'IF EXISTS', index.name)
+    },
+    { weight: 3 },
+  ),
 ]
 
 function drawCreate(turn: Turn, drawBody: (prefix: string) => Part): Part {

@@ -108,10 +108,11 @@ function drawInsertSelect(scene: Scene): DrawnWrite | undefined {
   const other = dice.pick(tables)
   const columns = drawColumns(scene, false)
   if (other.countRows() >= MANY_ROWS) return undefined
-  const items = columns.map(
-    (one) =>
-      q`${one.allowed ? typed(drawCell(scene, one)) : drawExpression(scene, one.type, other.columns, dice.below(2))} AS ${one.name}`,
-  )
+  const items = columns.map((one) => {
+    // A value without a cast gets the type of its column.
+    const isValue = one.allowed || dice.chance(1, 3)
+    return q`${isValue ? drawCell(scene, one) : drawExpression(scene, one.type, other.columns, dice.below(2))} AS ${one.name}`
+  })
   const target =
     !language.isShared && scene.uses('insert-by-name') ? 'BY NAME' : q`(${listNames(columns)})`
   const filter = dice.chance(2, 3) && q`WHERE ${drawCondition(scene, other.columns)}`

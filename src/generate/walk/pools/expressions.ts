@@ -9,11 +9,8 @@ const FORMS: readonly (readonly [
   shared: readonly string[],
   own: readonly string[],
 ])[] = [
-  [
-    /./,
-    ['coalesce(?, ?)'],
-    ['([?, ?][2])', "struct_extract({'v': ?}, 'v')", 'CASE WHEN ? IS NULL THEN ? END'],
-  ],
+  [/^(?!.*\[\d)/, ['coalesce(?, ?)'], ['CASE WHEN ? IS NULL THEN ? END']],
+  [/./, [], ['([?, ?][2])', "struct_extract({'v': ?}, 'v')"]],
   [
     /^[^[]*$/,
     [],
@@ -67,7 +64,7 @@ export function drawExpression(
   )
   if (alike && dice.chance(3, 4)) return alike.name
   const other = language.has('plain') && dice.chance(1, 3) && pickAny(dice, scope)
-  if (!other) return typed(values.draw(type, depth > 0))
+  if (!other) return typed(values.draw(type, dice.chance(1, 2)))
   return type === 'VARCHAR'
     ? `CAST(${other.name} AS VARCHAR)`
     : `TRY_CAST(${other.name} AS ${type})`

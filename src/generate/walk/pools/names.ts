@@ -53,6 +53,8 @@ const SHADOWING = [
   'pg_a',
   'sqlite_a',
   'information_schema',
+  'constructor',
+  '__proto__',
 ]
 /** PostgreSQL keeps 63 bytes of a name. */
 const LONG = [55, 63, 64, 300].map((length) => 'long_'.padEnd(length, 'name_'))
