@@ -19,6 +19,7 @@ export type NodeFaultName = keyof typeof NODE_FAULTS
  * - `storage-outage` stops the S3 storage of a DuckLake client.
  * - `fill-log` prolongs the current fault, and writes until the cluster has compacted its log.
  * - `drop-sessions` reconnects all other sessions. The current fault continues.
+ * - `start-recovery` starts to end the current fault, while the sessions go on through the other nodes.
  * - `recover` ends any current fault, and reads the state. The next fault and the end of the case also end it.
  * - `use-recovered` recovers, and moves all sessions to the recovered node if it accepts writes.
  */
@@ -27,6 +28,7 @@ export const ACTIONS_WITHOUT_NODE = [
   'storage-outage',
   'fill-log',
   'drop-sessions',
+  'start-recovery',
   'recover',
   'use-recovered',
 ] as const

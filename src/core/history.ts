@@ -285,6 +285,8 @@ export interface FaultRecord {
   readonly unverified?: string
   /** The number of steps that were executed before the fault ended. */
   readonly recoveredAt?: number
+  /** The case's writes that were acknowledged between `start-recovery` and a healthy cluster. */
+  readonly writesInRecovery?: number
   readonly versions?: VersionChange
   readonly damage?: Damage
   /** Set if a damaged node did not serve its state, which is a valid reaction. */

@@ -1,7 +1,7 @@
 import type { Arbitrary } from 'fast-check'
 import type { Program } from './client.js'
 import type { NodeAction } from './node-control.js'
-import type { Plan } from './plan.js'
+import type { Plan, Step } from './plan.js'
 import type { Capability } from './profile.js'
 import type { SharedSql } from './shared-sql.js'
 
@@ -72,8 +72,15 @@ export interface CaseList {
   readonly listRest: (seed: number) => readonly (() => Plan)[]
   /** Builds the cases that every suite has besides the basics. A run gets their combinations from `listRest`. */
   readonly listInventory?: () => readonly Plan[]
-  /** Draws a walk: hundreds of statements from the same tables, on a few long-lived ones. `number` counts the walks of a run. */
-  readonly drawLonger?: (seed: number, number?: number) => Plan
+  /**
+   * Draws a walk: hundreds of statements on a few long-lived tables. `number` counts the walks of a run.
+   * The groups of `faults` go between its statements, at even distances.
+   */
+  readonly drawLonger?: (
+    seed: number,
+    number?: number,
+    faults?: readonly (readonly Step[])[],
+  ) => Plan
   readonly stored?: StoredCases
 }
 

@@ -104,6 +104,10 @@ export class OpenSessions {
     this.recordWrites(name, statement, reply)
   }
 
+  get writeCount(): number {
+    return this.writes.values().reduce((sum, count) => sum + count, 0)
+  }
+
   recordWrites(name: string, statement: Statement, reply: Reply): void {
     this.retries += reply.retries ?? 0
     const node = this.target.facts.topology && this.get(name)?.session.node

@@ -45,8 +45,10 @@ type MeasureCase = (one: ScheduledCase) => number
 
 const FAULT_WORKLOAD = 'failover'
 
+const SERIES_END = 2 / 5
+
 /** These cases have the most faults for their time. */
-const FAULT_OPENING: readonly Track[] = ['faults', 'walk']
+const FAULT_OPENING: readonly Track[] = ['walk', 'faults']
 
 /** The workloads that go first in their track, even if others have smaller cases. */
 const LEADING_WORKLOADS: readonly string[] = [RACING_WORKLOAD, WRITE_COUNTING_WORKLOAD]
@@ -86,8 +88,8 @@ function trackOf(workload: string): Track | 'smoke' {
 }
 
 /**
- * Decides which case runs next. With a time limit, a run has a fixed opening: the smoke checks, with `--faults` a case of `failover`
- * and a walk, on a cluster a case with racing writers, the first case of each main workload, the case that counts writes, and the
+ * Decides which case runs next. With a time limit, a run has a fixed opening: the smoke checks, with `--faults` a walk
+ * and a case of `failover`, on a cluster a case with racing writers, the first case of each main workload, the case that counts writes, and the
  * remaining basics. Then the tracks take turns by their shares. Without a time limit, every case runs anyway, so the smoke checks
  * are followed by the workloads in turn.
  */
@@ -163,7 +165,17 @@ export class Agenda {
   take(measure: MeasureCase): ScheduledCase | SmokeCheck | undefined {
     if (this.isSmokeDue) return this.smokeChecks.shift()
     const basics = this.waitingBasics.map((one) => this.findSchedule(one))
-    const opening = [...this.opening.splice(0, 1), ...basics]
+    // The basics would otherwise fill a run with faults, which cannot stretch.
+    const isWalkDue =
+      this.hasFaults &&
+      this.opening.length === 0 &&
+      this.shares?.isWalkBehind &&
+      this.tracks.includes('walk')
+    const opening = [
+      ...this.opening.splice(0, 1),
+      ...(isWalkDue ? (['walk'] as const) : []),
+      ...basics,
+    ]
     for (const track of [...opening, ...this.rankTracks()]) {
       const next =
         (track === 'other' && opening.length === 0 ? this.smokeChecks.shift() : undefined) ??
@@ -195,9 +207,12 @@ export class Agenda {
     return this.waitingBasics.length > 0 || this.isWalkOverdue
   }
 
-  /** Whether a series must end, after half of the run, so that the basics still fit into the run. */
+  /** Whether a series must end, so that the basics and the walk still fit into the run. */
   endsSeries(elapsedMs: number): boolean {
-    return elapsedMs >= (this.shares?.durationMs ?? Infinity) / 2 && this.waitingBasics.length > 0
+    return (
+      elapsedMs >= (this.shares?.durationMs ?? Infinity) * SERIES_END &&
+      this.waitingBasics.length > 0
+    )
   }
 
   findTrack({ id, isWalk }: TrackedCase): Track | 'smoke' {

@@ -66,6 +66,13 @@ export class TimeShares {
     return walk < walkMs && othersMs >= this.durationMs - walkMs
   }
 
+  get isWalkBehind(): boolean {
+    return (
+      this.testedMs.walk <
+      SHARES.walk * Object.values(this.testedMs).reduce((sum, one) => sum + one)
+    )
+  }
+
   get turnMs(): number {
     return TURN_SHARE * this.durationMs
   }

@@ -18,6 +18,8 @@ import { WAITING_WRITER } from './waiting-writers.js'
 /** The next walk starts with new tables, so a difference spoils at most this many statements. */
 const LONG_STEPS = 240
 
+const STEPS_PER_FAULT = 20
+
 /** These make the integrity oracles send their queries, which take too long for a long walk. */
 export const CHECK_FEATURES: readonly string[] = ['integrity-checks', CHECKED_WRITES]
 
@@ -68,7 +70,7 @@ export function drawLongWalk(
     privacy,
     families,
     allowsTies,
-    stepCount: LONG_STEPS,
+    stepCount: LONG_STEPS + STEPS_PER_FAULT * (options.faults?.length ?? 0),
     ...options,
   })
   return { ...plan, features: [WALK, ...plan.features] }

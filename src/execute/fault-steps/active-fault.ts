@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted } from '../../core/errors.js'
 import type { FaultRecord } from '../../core/history.js'
 import type { NodeAction } from '../../core/node-control.js'
+import type { Outcome } from '../../core/outcome.js'
 import type { Limits, Relocation, RelocationRequest } from '../../core/target.js'
 import { describeFailure, describeNewConnections } from '../cluster/probe-connection.js'
 import { NodeFaults } from '../node-faults.js'
@@ -18,6 +19,7 @@ export class ActiveFault {
   beforeRecovery: (() => Promise<void>) | undefined
   private readonly faults: NodeFaults
   private readonly earlierAutocommits: number
+  private repairing: Promise<Outcome> | undefined
 
   constructor(
     public record: FaultRecord,
@@ -77,8 +79,21 @@ export class ActiveFault {
     return this.awaitWrites({ away, preferred }, 'writes-not-resumed')
   }
 
+  /** Starts the repair, which `recover` then waits for. */
+  startRepair(): void {
+    if (this.repairing || this.beforeRecovery) return
+    const { sessions } = this
+    const before = sessions.writeCount
+    this.repairing = this.faults.repair(this.limits.signal).finally(() => {
+      this.record = { ...this.record, writesInRecovery: sessions.writeCount - before }
+    })
+    this.repairing.catch(() => undefined) // `repair` awaits it.
+  }
+
   async repair(): Promise<void> {
-    const outcome = await this.faults.repair(this.limits.signal)
+    const { repairing = this.faults.repair(this.limits.signal) } = this
+    this.repairing = undefined
+    const outcome = await repairing
     if (outcome.kind === 'error') await this.fail('no-recovery', outcome.message)
   }
 

@@ -1,7 +1,7 @@
 import type { Fault, FaultStep, SessionEffect } from '../../core/fault-kinds.js'
 import { chooseNodes, getEffect, listNeededActions } from '../../core/fault-step.js'
 import type { FaultRecord } from '../../core/history.js'
-import { STORAGE_NODE } from '../../core/node-control.js'
+import { type NodeControl, STORAGE_NODE } from '../../core/node-control.js'
 import type { Plan } from '../../core/plan.js'
 import type { Relocation } from '../../core/target.js'
 import type { EarlierStates } from '../earlier-states.js'
@@ -16,6 +16,14 @@ import { restoreBackup } from './restore-backup.js'
 
 /** A kill that falls between two commits is repeated, up to this many kills in all. */
 const COMMIT_KILLS_MAX = 5
+
+const CONTINUING: readonly Fault['action'][] = ['fill-log', 'drop-sessions', 'start-recovery']
+
+/**
+ * For each node of a cluster, whether every return so far has left the leader and the sessions alone.
+ * Otherwise a statement that overlaps its return could fail, or have an unknown outcome, on a healthy cluster.
+ */
+const quietReturns = new WeakMap<NodeControl, Map<string, boolean>>()
 
 interface FaultContext extends SessionContext {
   readonly earlier?: EarlierStates
@@ -37,6 +45,7 @@ interface Running {
 export class FaultSteps {
   private readonly all: ActiveFault[] = []
   private active: ActiveFault | undefined
+  private leaderInOutage: string | undefined
   /** Whether the last step was `recover`. Even a reference then knows that the next one ends no fault. */
   private isRecovered = false
 
@@ -44,6 +53,12 @@ export class FaultSteps {
     private readonly plan: Plan,
     private readonly context: FaultContext,
   ) {}
+
+  private get mayOverlap(): boolean {
+    return this.plan.steps.some(
+      (step) => step.kind === 'fault' && step.fault.action === 'start-recovery',
+    )
+  }
 
   get records(): readonly FaultRecord[] {
     return this.all.map(({ record }) => record)
@@ -53,8 +68,7 @@ export class FaultSteps {
   async execute(step: FaultStep, stepIndex: number): Promise<SessionEffect> {
     const lost = new LostSessions(this.context.sessions, this.context.limits)
     const running = { stepIndex, fault: step.fault, lost }
-    if (step.fault.action === 'fill-log' || step.fault.action === 'drop-sessions')
-      return this.continueFault(step, lost)
+    if (CONTINUING.includes(step.fault.action)) return this.continueFault(step, lost)
     await this.recover(lost)
     if (listNeededActions(step.fault).length > 0) await this.readRecoveredState(stepIndex)
     const effect = await (this.context.injectsFaults
@@ -72,8 +86,16 @@ export class FaultSteps {
     lost: LostSessions,
   ): Promise<SessionEffect> {
     if (fault.action === 'drop-sessions') await lost.drop((name) => name !== session)
+    else if (fault.action === 'start-recovery') this.startRecovery()
     else if (this.active) await prolongOutage(this.active, this.context)
     return { lost: await lost.reconnect() }
+  }
+
+  /** Does nothing until the nodes have been seen to return quietly, so that the next step waits for them as usual. */
+  private startRecovery(): void {
+    const { control } = this.context.sessions.target
+    const known = control && quietReturns.get(control)
+    if (this.active?.record.nodes.every(({ name }) => known?.get(name))) this.active.startRepair()
   }
 
   isReadDue(point: number): boolean {
@@ -242,14 +264,24 @@ export class FaultSteps {
       tables === 'replicated' &&
       (typeof writes === 'string' || writes.some((one) => !active.addresses.includes(one)))
     const relocation = mayContinue ? await active.awaitTakeover() : undefined
+    if (relocation && this.mayOverlap) this.leaderInOutage = await target.control?.leader()
     await (relocation ? dropUnusable(relocation, lost) : this.recover(lost))
   }
 
   private async recover(lost: LostSessions): Promise<void> {
-    if (!this.active) return
-    const relocation = await this.active.recover()
+    const { active, leaderInOutage } = this
+    if (!active) return
+    const relocation = await active.recover()
     this.active = undefined
+    this.leaderInOutage = undefined
+    const lostBefore = lost.count
     await dropUnusable(relocation, lost)
+    const { control } = this.context.sessions.target
+    if (!control || leaderInOutage === undefined) return
+    const isQuiet = lost.count === lostBefore && (await control.leader()) === leaderInOutage
+    const known = quietReturns.getOrInsert(control, new Map())
+    for (const { name } of active.record.nodes)
+      known.set(name, isQuiet && known.get(name) !== false)
   }
 
   private async moveToRecovered(lost: LostSessions): Promise<void> {

@@ -22,6 +22,10 @@ export class LostSessions {
     private readonly limits: Limits,
   ) {}
 
+  get count(): number {
+    return this.names.size
+  }
+
   /** Closes the open sessions that match. `address` is that of the session's node. */
   async drop(isLost: (name: string, address: string) => boolean): Promise<void> {
     // The DuckLake client has its own connections, and how it copes with their loss is part of the test.

@@ -10,7 +10,7 @@ import { filterBasics, listCarried, removeRepeats } from './choose-carried.js'
 import { insertFaults } from './insert-faults.js'
 import { buildListedFaultPlan } from './listed-fault-plan.js'
 import { spreadPositions } from './positions.js'
-import { insertWalkFaults } from './walk-faults.js'
+import { drawWalkFaults } from './walk-faults.js'
 
 /** The first of these that the user has named carries the basics. A rebuild copies every kind of object. */
 const REBUILDS: readonly string[] = ['rebuild-follower', 'rebuild-leader']
@@ -82,15 +82,14 @@ export function buildFaultList(lists: readonly CaseList[], options: FaultListOpt
   }
 }
 
-/** A walk meets the scenario that carries the basics. Two rebuilds of a follower strike the same node. */
 function interruptWalks(
   lists: readonly CaseList[],
-  { names, context }: FaultListOptions,
+  options: FaultListOptions,
 ): CaseList['drawLonger'] {
   const draw = lists.find(({ drawLonger }) => drawLonger)?.drawLonger
-  const carrier = findCarrier(names)
+  const carrier = findCarrier(options.names)
   if (!draw || !carrier) return undefined
-  return (seed) => insertWalkFaults(draw(seed), resolveScenario(carrier, context), diceOf(~seed))
+  return (seed, number) => draw(seed, number, drawWalkFaults(carrier, options, diceOf(~seed)))
 }
 
 function hasFamilies(list: CaseList): list is FamilyList {

@@ -1,28 +1,30 @@
 import type { Fault } from '../../core/fault-kinds.js'
-import type { Plan } from '../../core/plan.js'
+import { isRepeatable, resolveScenario, SERIES_FAULTS } from '../../core/fault-scenarios.js'
+import type { Step } from '../../core/plan.js'
+import type { WorkloadContext } from '../../core/workload.js'
 import type { Dice } from '../dice.js'
-import { insertFaults } from './insert-faults.js'
-import { listIdlePositions } from './positions.js'
-
-/** The walk has built up some history by the first of these fractions, and uses the recovered node after the last. */
-const EARLIEST = 0.3
-const LATEST = 0.7
-/** The steps that a node misses in each outage. They are few, so that both recoveries usually start from the same snapshot. */
-const OUTAGE_STEPS = 15
+import { buildFaultSteps } from './insert-faults.js'
 
 /**
- * Strikes a walk twice in a row. The first outage outlasts the compaction of the log, so the snapshot
- * has whatever catalog the walk has left, and the walk changes it again before the node returns.
+ * Draws the fault steps that interrupt a walk, which goes on between each two of them. The carrier strikes twice, and its
+ * first outage outlasts the compaction of the log, so the snapshot has whatever catalog the walk has left. The other faults
+ * strike the leader if the user allows that, so that a former leader returns.
  */
-export function insertWalkFaults(walk: Plan, faults: readonly Fault[], dice: Dice): Plan {
-  const { length } = walk.steps
-  const idle = listIdlePositions(walk)
-  const findIdle = (from: number): number => idle.find((position) => position >= from) ?? length
-  const first = findIdle(length * EARLIEST + dice.below(Math.ceil(length * (LATEST - EARLIEST))))
-  const second = findIdle(first + OUTAGE_STEPS)
-  const long: readonly Fault[] = [...faults, { action: 'fill-log' }]
-  return insertFaults(walk, [...long, ...faults], {
-    starts: [...long.map(() => first), ...faults.map(() => second)],
-    end: findIdle(second + OUTAGE_STEPS),
-  })
+export function drawWalkFaults(
+  carrier: string,
+  { names, context }: { readonly names: readonly string[]; readonly context: WorkloadContext },
+  dice: Dice,
+): readonly (readonly Step[])[] {
+  const others = names.filter((name) => isRepeatable(name) && name !== carrier)
+  const ofLeader = others.filter((name) => name.endsWith('-leader'))
+  const later = ofLeader.length > 0 ? ofLeader : others.length > 0 ? others : [carrier]
+  const resolve = (name: string): readonly Fault[] => resolveScenario(name, context)
+  const series = Array.from({ length: SERIES_FAULTS }, () => resolve(dice.pick(later)))
+  const faults = [carrier, carrier].flatMap(resolve).concat(series.flat().slice(0, SERIES_FAULTS))
+  const groups = faults.flatMap((fault, at): readonly (readonly Fault[])[] =>
+    at === 0 ? [[fault, { action: 'fill-log' }]] : [[fault], [{ action: 'start-recovery' }]],
+  )
+  return [...groups, [{ action: 'use-recovered' } as const]].map((group) =>
+    group.flatMap((fault) => buildFaultSteps(fault)),
+  )
 }

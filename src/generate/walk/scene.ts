@@ -48,6 +48,8 @@ export interface KnownObject {
   readonly name: string
   /** The type that it defines or returns. */
   readonly type?: string
+  /** No operation drops or replaces it. */
+  readonly isLasting?: boolean
   /** For a database file that is attached for writing. */
   readonly stored?: Omit<StoredDatabase, 'tables'>
   /** Uses it in an expression. */

@@ -1,3 +1,4 @@
+import { FAULT_SESSION } from '../../core/fault-step.js'
 import {
   DISPOSABLE_DATABASE,
   type Plan,
@@ -20,6 +21,7 @@ import { buildAttach, STORAGE_SESSION, STORE, STORE_ALIAS } from '../storage/sto
 import { pickWeighted } from '../swarm.js'
 import type { Operation, Privacy } from './operation.js'
 import { drawFileOptions, useHome } from './operations/databases.js'
+import { CREATE_OBJECTS, useObject } from './operations/objects.js'
 import { readTable } from './operations/reads.js'
 import { drawSubset, type Family } from './subset.js'
 import { Walker, type WalkerSettings } from './walker.js'
@@ -31,8 +33,8 @@ export interface WalkOptions extends Pick<WalkerSettings, 'allowsTies' | 'hasTra
   readonly stepCount: number
   /** They run once, when the first table has its rows. */
   readonly opening?: readonly Operation[]
-  /** It runs when no transaction is open, and may add steps of its own. */
-  readonly onIdle?: (walker: Walker, session: string) => void
+  /** Groups of fault steps. The episode then has objects of each kind, and uses them after each group. */
+  readonly faults?: readonly (readonly Step[])[]
 }
 
 const SESSIONS: readonly SessionSpec[] = [
@@ -45,6 +47,7 @@ const SESSIONS: readonly SessionSpec[] = [
 const CLOSING_STEPS = 12
 /** A change to or from `peer` may wait for replication, so a session keeps its turn for this many moves on average. */
 const MOVES_PER_TURN = 12
+const CREATE_ATTEMPTS = 6
 /** Most moves send a statement, so this ends only an episode that is stuck. */
 const MOVES_PER_STEP_MAX = 6
 
@@ -88,17 +91,29 @@ class Walk {
     if (privacy === 'scratch') this.attachScratch()
     this.addTable()
     for (const operation of opening) this.walker.run(operation, this.session)
+    const faults = [...(options.faults ?? [])]
+    if (faults.length > 0) this.createLastingObjects()
+    const distance = (stepCount - CLOSING_STEPS) / (faults.length + 1)
     for (let left = stepCount * MOVES_PER_STEP_MAX; left > 0; left -= 1) {
       if (episode.isOver || script.steps.length >= stepCount - CLOSING_STEPS) break
-      this.move()
+      const isDue =
+        faults.length > 0 &&
+        stepCount - CLOSING_STEPS - script.steps.length <= distance * faults.length
+      if (isDue) this.strike(faults.shift() ?? [])
+      else this.move()
     }
     for (const session of [...episode.open.keys()]) this.endTransaction(session)
     // The model has ended early.
     for (const session of episode.open.keys()) send(script, session, 'ROLLBACK')
+    script.steps.push(...faults.flat())
     this.readTables()
     const plan = planFrom(script)
     const isVolatile = statementsOf(plan).some(({ sql }) => NAMES_VOLATILE_COLUMN.test(sql))
-    const sessions = [...plan.sessions, { name: STORAGE_SESSION, node: 'leader' } as const]
+    const sessions = [
+      ...plan.sessions,
+      { name: STORAGE_SESSION, node: 'leader' } as const,
+      { name: FAULT_SESSION, node: 'any' } as const,
+    ]
     return {
       sessions: sessions.filter(({ name }) => plan.steps.some(({ session }) => session === name)),
       steps: this.joinBatches(plan.steps),
@@ -138,6 +153,27 @@ class Walk {
     while (scans.length > 0 && dice.chance(1, 3)) walker.run(pickWeighted(dice, scans), session)
   }
 
+  private createLastingObjects(): void {
+    const { walker, episode, session } = this
+    for (const operation of CREATE_OBJECTS) {
+      const { length } = episode.objects
+      for (let left = CREATE_ATTEMPTS; left > 0 && episode.objects.length === length; left -= 1)
+        walker.run(operation, session)
+    }
+    episode.objects = episode.objects.map((one) => ({ ...one, isLasting: true }))
+  }
+
+  /** No transaction is open at a fault, because the model cannot know which ones it would end. */
+  private strike(faults: readonly Step[]): void {
+    const { walker, episode, session } = this
+    for (const one of [...episode.open.keys()]) this.endTransaction(one)
+    episode.script.steps.push(...faults)
+    if (faults.some((step) => step.kind === 'fault' && step.fault.action === 'start-recovery'))
+      return
+    for (const object of episode.objects.filter(({ isLasting }) => isLasting))
+      useObject(walker.createTurn(session), object)
+  }
+
   private move(): void {
     const { walker, episode, dice } = this
     this.chooseSession()
@@ -151,7 +187,6 @@ class Walk {
     else if (!transaction && walker.pools.uses('reconnect', 40)) this.reconnect()
     else if (!transaction && dice.chance(this.beginPercent, 100)) this.beginTransaction()
     else this.runOperation()
-    if (episode.open.size === 0) this.options.onIdle?.(walker, this.session)
   }
 
   private runOperation(): void {

@@ -72,6 +72,8 @@ export const caseFinished = z.object({
       action: z.string(),
       nodes: listOf(z.string()),
       because: z.string().optional(),
+      /** How many writes of the case were acknowledged while the node was on its way back. */
+      writesInRecovery: count.optional(),
       ...faultDetails,
     }),
   ).optional(),

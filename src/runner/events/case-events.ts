@@ -122,10 +122,10 @@ function addReason(reason: GapReason, all: readonly CountedReason[]): readonly C
 
 function describeFaultSteps(trial: Trial) {
   return trial.evidence.subject.faults?.map((fault) => {
-    const { action, versions, damage, isRefused } = fault
+    const { action, versions, damage, isRefused, writesInRecovery } = fault
     const nodes = fault.nodes.map(({ name }) => name)
     const because = explainUnverifiedFault(fault, trial)
-    return { action, versions, damage, isRefused, nodes, because }
+    return { action, versions, damage, isRefused, nodes, because, writesInRecovery }
   })
 }
 

@@ -61,7 +61,7 @@ export function defineList(
 export function listTypedMutations(subject: WorkloadContext): CaseList {
   return {
     ...defineList(...FAMILIES, listFurtherPostgresForms, ...INVENTORY)(subject),
-    drawLonger: (seed, number) => drawLongWalk(seed, subject, number),
+    drawLonger: (seed, number, faults) => drawLongWalk(seed, subject, number, { faults }),
     stored: listFileCases(subject),
   }
 }

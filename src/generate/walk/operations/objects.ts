@@ -23,7 +23,7 @@ export const CREATE_OBJECTS: readonly Operation[] = [
   defineCreation('user-type', 'TYPE', defineType, ['on-conflict']),
 ]
 
-export const USE_OBJECT: Operation = {
+const USE_OBJECT: Operation = {
   name: 'use-object',
   kind: 'insert',
   weight: 4,
@@ -79,7 +79,7 @@ function defineCreation(
       dice.chance(1, 3) &&
       pickAny(
         dice,
-        objects.filter((one) => one.kind === kind),
+        objects.filter((one) => one.kind === kind && !one.isLasting),
       )
     const isTemporary =
       !old && language.has('plain') && kind !== 'TYPE' && turn.uses('temporary-object', 5)
@@ -184,7 +184,12 @@ function dropObject(turn: Turn): void {
   const { dice, episode, privacy } = turn
   const object = pickObject(turn)
   const isScratch = privacy === 'scratch'
-  if (!object || (!isScratch && object.kind !== 'SCHEMA' && isUsed(turn, object))) return
+  if (
+    !object ||
+    object.isLasting ||
+    (!isScratch && object.kind !== 'SCHEMA' && isUsed(turn, object))
+  )
+    return
   const cascades =
     isScratch && dice.chance(1, 2) && (!turn.language.isLake || object.kind === 'SCHEMA')
   if (
@@ -204,7 +209,7 @@ function dropObject(turn: Turn): void {
 function renameView(turn: Turn): void {
   const view = pickAny(
     turn.dice,
-    turn.objects.filter(({ kind }) => kind === 'VIEW'),
+    turn.objects.filter(({ kind, isLasting }) => kind === 'VIEW' && !isLasting),
   )
   if (!view || turn.privacy !== 'scratch') return
   const name = turn.names.drawNew()

@@ -40,7 +40,6 @@ const WITH_SIGNS = [
 const SHADOWING = [
   'rowid',
   'oid',
-  'ctid',
   'excluded',
   'old',
   'new',
