@@ -58,7 +58,7 @@ const SHARED_VALUES: Readonly<Record<string, Partial<ScalarType>>> = {
   // Nor does an UPDATE replace this with '1 month', which is equal to it.
   INTERVAL: without('INTERVAL', '30 days'),
   // PostgreSQL uses a different escape syntax for multiple bytes.
-  BLOB: { edges: ['', 'abc', "quote'"], ordinary: (dice) => dice.pick(ONE_BYTE) },
+  BLOB: { edges: ['', 'abc', 'a b'], ordinary: (dice) => dice.pick(ONE_BYTE) },
 }
 
 /** Types for which both systems accept the same literals. */

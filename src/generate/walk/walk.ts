@@ -265,7 +265,7 @@ class Walk {
       return (
         delivery === 'simple' &&
         Object.keys(more).length === 0 &&
-        (isDml(kind) || changesSchema(kind))
+        (isDml(kind) || (changesSchema(kind) && !this.walker.pools.language.isShared))
       )
     }
     const joined: Step[] = []

@@ -170,10 +170,12 @@ export class Walker implements Disposable {
   }
 
   /** DuckDB never waits for a lock, so anything can run at any time. In PostgreSQL, no step may wait for a later one. */
-  private mustWait({ kind, name }: Operation, session: string): boolean {
+  private mustWait({ kind, name, scansRows }: Operation, session: string): boolean {
     const open = [...this.episode.open]
     if (!this.pools.language.isShared) return false
     if (kind === 'read') return false
+    // DuckDB 1.5 does not check a transaction's own rows as PostgreSQL does.
+    if (scansRows) return open.length > 0
     // TRUNCATE waits for readers too, and ignores their snapshots.
     if (kind === 'ddl' || name === 'truncate')
       return open.some(([other, { mayOverlap }]) => other !== session || mayOverlap)

@@ -101,7 +101,8 @@ function writeRefusal(kind: string, tokens: readonly TokenWithDepth[]): string |
     const before = tokens[at - 1]?.word
     if (word === 'TABLESAMPLE' || (word === 'SAMPLE' && before === 'USING'))
       return `${kind} with a sample: each node would choose its own rows`
-    if (token.kind === 'string' && (before === 'FROM' || before === 'JOIN')) {
+    const isSource = before === 'JOIN' || (before === 'FROM' && tokens[at - 2]?.word !== 'DISTINCT')
+    if (token.kind === 'string' && isSource) {
       if (FILE_NAME.test(token.text)) return `${kind} that reads a file of one node`
     }
     const isCall = token.kind === 'word' && tokens[at + 1]?.word === '('

@@ -79,7 +79,10 @@ function finish(scene: Scene, clauses: readonly Part[], alias?: string): DrawnWr
 
 function drawValues(scene: Scene, colliding?: readonly string[]): Part {
   const { table, dice, language } = scene
-  const columns = colliding && dice.chance(1, 2) ? listStored(table) : drawColumns(scene)
+  const some = drawColumns(scene)
+  // Rows that leave a key to its default would collide with each other.
+  const lacksKey = colliding?.some((name) => !listNames(some).includes(name))
+  const columns = lacksKey ? listStored(table) : some
   const count = table.countRows() === 0 ? 2 + dice.below(4) : undefined
   const rows = drawRows(scene, columns, { count, colliding }).map((row) =>
     row.map((value, at) => {

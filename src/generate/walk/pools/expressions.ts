@@ -16,7 +16,11 @@ const FORMS: readonly (readonly [
     [],
     ['nullif(?, ?)', 'least(?, ?)', 'greatest(?, ?)', 'CASE ? WHEN ? THEN ? ELSE ? END'],
   ],
-  [/^(?:\w*INT|U?INTEGER)$/, ['(? + 1)', '(? % 7)'], ['(? - ?)', 'abs(?)', '(? // 2)', '(? & 3)']],
+  [
+    /^(?:\w*INT|U?INTEGER)$/,
+    ['(? % 7 + 1)'],
+    ['(? + 1)', '(? - ?)', 'abs(?)', '(? // 2)', '(? & 3)'],
+  ],
   [/^(?:DECIMAL[^[]*|FLOAT|DOUBLE)$/, [], ['(- ?)', 'round(?, 1)', '(? + 1)', '(? / 3)']],
   [
     /^VARCHAR$/,

@@ -13,6 +13,9 @@ export interface DrawnType {
   readonly sql: string
 }
 
+/** PostgreSQL allows 63 bytes. */
+const LABEL_LENGTH_MAX = 20
+
 const COMMON = ['INTEGER', 'INTEGER', 'BIGINT', 'VARCHAR', 'VARCHAR']
 
 /** Other declarations of the same type. PostgreSQL gives most of them another meaning. */
@@ -77,7 +80,9 @@ export class Types {
   }
 
   drawEnum(): string {
-    const texts = Array.from({ length: 2 + this.dice.below(3) }, () => this.pools.values.drawText())
+    const texts = Array.from({ length: 2 + this.dice.below(3) }, () =>
+      this.pools.values.drawText().slice(0, LABEL_LENGTH_MAX).toWellFormed(),
+    )
     return `ENUM(${[...new Set(texts)].map(quoteString).join(', ')})`
   }
 
