@@ -11,7 +11,8 @@ import { listWorkloadFeatures } from '../workloads/features.js'
  * and on PostgreSQL. Arguments limit this to the named workloads.
  */
 const LIST = new URL('../workloads/features.ts', import.meta.url)
-const PLANS = 800
+/** A workload's plans are drawn until this many in a row have had no new feature. */
+const PLANS_WITHOUT_NEW = 150
 const WIDTH = 100
 
 const contexts = [() => true, postgres.capabilities.has.bind(postgres.capabilities)].map(
@@ -30,14 +31,15 @@ const lines = WORKLOADS.flatMap((workload) => {
 
 function sampleFeatures(workload: Workload): readonly string[] {
   const { name, requires } = workload
-  const plans = contexts
-    .filter(({ supports }) => requires.every(supports))
-    .flatMap((context) =>
-      Array.from({ length: PLANS }, (_, index) =>
-        planOf(workload, context, caseSeed(1n, name, index)),
-      ),
-    )
-  return [...new Set(plans.flatMap((plan) => plan.features))].sort()
+  const features = new Set<string>()
+  for (const context of contexts.filter(({ supports }) => requires.every(supports)))
+    for (let index = 0, end = PLANS_WITHOUT_NEW; index < end; index += 1) {
+      const { size } = features
+      for (const one of planOf(workload, context, caseSeed(1n, name, index)).features)
+        features.add(one)
+      if (features.size > size) end = index + PLANS_WITHOUT_NEW
+    }
+  return [...features].sort()
 }
 
 function wrapWords(words: readonly string[]): readonly string[] {

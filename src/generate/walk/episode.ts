@@ -143,7 +143,7 @@ export class Episode implements Disposable {
     const hasEffect = transaction && (transaction.isAborted || kind === 'COMMIT')
     if (kind === 'COMMIT') this.endTransaction(session, 'ROLLBACK')
     const error = `${kind} ${message.split(/["'\d\n]/, 1)[0]}`
-    const isNew = !this.errors.has(error) && errorClass !== 'parser'
+    const isNew = !this.errors.has(error) && errorClass !== 'parser' && errorClass !== 'other'
     this.errors.add(error)
     // PostgreSQL accepts much that DuckDB rejects.
     const isCertain =

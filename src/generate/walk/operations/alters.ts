@@ -1,5 +1,6 @@
 import { quoteString } from '../../../sql/identifiers.js'
 import { anyDuckType, type DuckType } from '../../../values/types/duck-type.js'
+import { describeType } from '../../columns/types.js'
 import { pickAny, pickSome } from '../../swarm.js'
 import { defineStatement, mayMoveTable, type Operation, type Turn } from '../operation.js'
 import { drawExpression } from '../pools/expressions.js'
@@ -67,7 +68,8 @@ function addColumn(turn: Turn, existing: Column): Part {
     (!isNew || dice.chance(1, 5)) && 'IF NOT EXISTS',
     isNew ? names.drawNew() : existing.name,
     sql,
-    dice.chance(1, 2) && drawDefault(turn, type, false),
+    // In DuckDB 1.5.6, a nested default can invalidate the database for all of its clients.
+    dice.chance(1, 2) && !describeType(type).nested && drawDefault(turn, type, false),
   )
 }
 

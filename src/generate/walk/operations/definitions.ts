@@ -122,7 +122,7 @@ function drawConstraints(
   ]
 }
 
-/** The guard leaves the name of a parent as it is, so both tables are in the session's own schema. */
+/** The guard leaves the name of a parent as it is, so both tables are in the session's own schema. DuckDB prints that name without quotes. */
 function drawReference(
   turn: Turn,
   columns: readonly Column[],
@@ -130,7 +130,9 @@ function drawReference(
 ): readonly Constraint[] {
   const { dice, tables, privacy } = turn
   const pairs = tables
-    .filter((one) => one.prefix === '' && prefix === '' && !one.isTemporary)
+    .filter(
+      (one) => one.prefix === '' && prefix === '' && !one.isTemporary && /^\w+$/.test(one.name),
+    )
     .flatMap((parent) =>
       parent.columns
         .filter(({ name }) => parent.keys.some((key) => key.join() === name))

@@ -2,7 +2,7 @@ import { type Step, statementAt } from '../../../core/plan.js'
 import { listIdentifiers, normalizeIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { ANY_ORDER, ONE_ROW } from '../../comparisons.js'
 import { pickAny, pickSome } from '../../swarm.js'
-import type { Operation, Turn } from '../operation.js'
+import { defineStatement, type Operation, type Turn } from '../operation.js'
 import { drawCondition, drawExpression, typed } from '../pools/expressions.js'
 import { type KnownObject, listNames, listStored, selectAll } from '../scene.js'
 import { type Part, q, words } from '../sql.js'
@@ -36,6 +36,7 @@ export const OBJECT_OPERATIONS: readonly Operation[] = [
   { name: 'schema', kind: 'ddl', weight: 2, run: whenAlone(createSchema) },
   { name: 'drop-object', kind: 'ddl', weight: 3, run: whenAlone(dropObject) },
   { name: 'rename-object', kind: 'ddl', weight: 1, run: renameView },
+  defineStatement('sequence-owner', drawOwner, { needs: ['plain'] }),
   {
     name: 'trigger',
     kind: 'insert',
@@ -56,6 +57,10 @@ export const OBJECT_OPERATIONS: readonly Operation[] = [
 function whenAlone(run: Operation['run']): Operation['run'] {
   return (turn) =>
     turn.privacy === 'scratch' || turn.episode.open.size === 0 ? run(turn) : undefined
+}
+
+function spellKind({ dice }: Turn, kind: string): string {
+  return kind === 'MACRO' && dice.chance(1, 3) ? 'FUNCTION' : kind
 }
 
 function pickObject({ objects, dice }: Turn): KnownObject | undefined {
@@ -87,8 +92,15 @@ function defineCreation(
     // Other sessions cannot resolve what a session has for itself.
     const lasting = objects.filter((one) => KINDS.includes(one.kind) && one !== old)
     const [body, more] = define({ ...turn, objects: lasting }, name)
-    const head = ['CREATE', old && 'OR REPLACE', isTemporary && 'TEMP', kind.split(' ')[0]]
-    if (!turn.send(words(...head, name, body))) return
+    const head = [
+      'CREATE',
+      old && 'OR REPLACE',
+      isTemporary && 'TEMP',
+      spellKind(turn, kind).split(' ')[0],
+    ]
+    const isSecure =
+      kind === 'VIEW' && !isTemporary && language.has('secure-view') && dice.chance(1, 3)
+    if (!turn.send(words(...head.toSpliced(-1, 0, isSecure && 'SECURE'), name, body))) return
     const object = { kind, name, ...more }
     if (!isTemporary) turn.remember(object)
     if (isTemporary || dice.chance(1, 2)) useObject(turn, object)
@@ -158,6 +170,10 @@ export function useObject(turn: Turn, object: KnownObject | undefined): void {
   if (kind === 'VIEW' || kind === 'MACRO TABLE')
     send(`SELECT * FROM ${name}${kind === 'VIEW' ? '' : '()'}`, { compare: ANY_ORDER })
   if (kind === 'MACRO') send(q`SELECT ${name}(${drawValue()}) AS x`, { compare: ONE_ROW })
+  if (kind === 'SEQUENCE' && turn.language.has('setval') && turn.dice.chance(1, 3))
+    send(`SELECT setval(${quoteString(name)}, nextval(${quoteString(name)})) AS x`, {
+      compare: ONE_ROW,
+    })
   if (kind === 'SEQUENCE') send(`SELECT nextval(${quoteString(name)}) AS x`, { compare: ONE_ROW })
   if (kind === 'TYPE' && type)
     send(q`SELECT CAST(${drawValue()} AS ${name}) AS x`, { compare: ONE_ROW })
@@ -196,7 +212,7 @@ function dropObject(turn: Turn): void {
     turn.send(
       words(
         'DROP',
-        object.kind,
+        spellKind(turn, object.kind),
         dice.chance(1, 4) && 'IF EXISTS',
         object.name,
         cascades && 'CASCADE',
@@ -216,6 +232,17 @@ function renameView(turn: Turn): void {
   const prefix = /^(?:(?:\$\{[^}]*\}|main)\.)*/.exec(view.name)?.[0]
   if (turn.send(`ALTER VIEW ${view.name} RENAME TO ${name}`))
     turn.remember({ ...view, name: `${prefix}${name}` })
+}
+
+/** Ownership can form a cycle of dependencies. OWNED BY cannot name a database. */
+function drawOwner({ dice, objects, table, privacy }: Turn): Part {
+  const sequence = pickAny(
+    dice,
+    objects.filter(({ kind, isLasting }) => kind === 'SEQUENCE' && !isLasting),
+  )
+  return (
+    sequence && privacy === 'scratch' && `ALTER SEQUENCE ${sequence.name} OWNED BY ${table.name}`
+  )
 }
 
 /** Copies changed rows into a table without keys, which shows a trigger that fires twice or never. */

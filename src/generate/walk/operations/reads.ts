@@ -14,6 +14,14 @@ export const READS: readonly Operation[] = [
   { name: 'null-order', kind: 'read', weight: 1, run: readSorted },
   { name: 'aggregate', kind: 'read', weight: 1, run: readAggregates },
   {
+    name: 'described-table',
+    kind: 'read',
+    weight: 1,
+    needs: ['plain'],
+    run: ({ send, dice, table }) =>
+      send(`${dice.pick(['DESCRIBE', 'SHOW'])} ${table.name}`, { compare: ORDERED }),
+  },
+  {
     name: 'generated-query',
     kind: 'read',
     weight: 2,

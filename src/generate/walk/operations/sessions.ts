@@ -46,6 +46,7 @@ export const SESSION_OPERATIONS: readonly Operation[] = [
   { name: 'prepare-in-sql', kind: 'change', weight: 2, needs: ['plain'], run: prepareWrite },
   { name: 'execute-again', kind: 'change', weight: 2, needs: ['plain'], run: executeAgain },
   { name: 'explained-write', kind: 'change', weight: 1, needs: ['plain'], run: explainChange },
+  { name: 'repeated-write', kind: 'change', weight: 2, run: repeatWrite },
   { name: 'volatile-write', kind: 'change', weight: 2, run: writeVolatileValue },
   { name: 'failing-statement', kind: 'read', weight: 3, run: sendFailingStatement },
 ]
@@ -97,16 +98,32 @@ function prepareWrite(turn: Turn): void {
 }
 
 /** Its table may have changed since. */
-function executeAgain({ objects, dice, session, send }: Turn): void {
+function executeAgain({ objects, dice, session, send, episode }: Turn): void {
   const prepared = pickAny(
     dice,
     objects.filter(({ kind }) => kind === `PREPARED ${session}`),
   )
-  if (prepared)
+  if (!prepared) return
+  // In a failed transaction, only DuckDB accepts DEALLOCATE. A prepared EXECUTE after it crashes DuckDB 1.5.6.
+  if (episode.open.has(session) || dice.chance(2, 3))
     send(
       prepared.call?.(() => undefined),
       OPTIONAL,
     )
+  else if (send(`DEALLOCATE ${prepared.name}`, OPTIONAL))
+    episode.objects = objects.filter((one) => one !== prepared)
+}
+
+/** Sends the session's last write again, or an earlier one, whose table may have changed since. */
+function repeatWrite({ episode, session, dice, language, objects }: Turn): void {
+  const earlier = episode.script.steps.flatMap((step) =>
+    step.kind === 'statement' && step.session === session ? step.statement : [],
+  )
+  const write = language.isShared || dice.chance(1, 2) ? earlier.at(-1) : pickAny(dice, earlier)
+  // It could draw from a sequence, or return a volatile column.
+  const isSafe = !write?.compare && !objects.some(({ kind }) => kind === 'SEQUENCE')
+  if (write && isSafe && /^(?:INSERT|UPDATE|DELETE)\b(?!.* SELECT )/s.test(write.sql))
+    episode.send(session, write)
 }
 
 /** EXPLAIN must not run the statement, and EXPLAIN ANALYZE must. */
@@ -147,7 +164,7 @@ function sendFailingStatement(turn: Turn): void {
     () => `SELECT min(${names.drawNew()}) IS NULL AS x FROM ${table.name}`,
     () => `DROP VIEW ${table.name}`,
     () => `ALTER TABLE ${table.name} DROP COLUMN ${names.drawNew()}`,
-    () => 'SELEC 1',
+    () => turn.send('SELEC 1', { mayFail: true, expect: 'parser' }) && undefined,
     () => turn.episode.open.has(turn.session) && 'BEGIN',
   ]
   const sql = dice.pick(statements)()
