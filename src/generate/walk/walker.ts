@@ -213,7 +213,8 @@ export class Walker implements Disposable {
       failsEverywhere,
       mustSucceed,
     })
-    if (isDone && isDml(kind) && !pools.language.isLake)
+    // A walk with a focus does not claim to cover the types that it happens to draw.
+    if (isDone && isDml(kind) && !pools.language.isLake && !this.settings.hasTrait)
       reach(episode, ...table.columns.map(({ type }) => describeType(type).feature))
     return isDone
   }

@@ -7,7 +7,7 @@ import { wrapWithOverrides } from '../../../src/core/wrap.js'
 import { findFirstMismatch, tryPlan } from '../../../src/execute/both-sides/trial.js'
 import { selectOracles } from '../../../src/runner/registry.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { listSuiteWalks } from '../../../workloads/typed-mutations/walk/walk.js'
+import { listSuiteWalks } from '../../../workloads/typed-mutations/walks.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { EVERYTHING } from '../../unit/workloads/samples.js'
 

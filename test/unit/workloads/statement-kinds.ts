@@ -17,16 +17,28 @@ export const STATEMENT_KINDS: Readonly<Record<string, readonly string[]>> = {
     ...['PREPARE', 'EXECUTE', 'DEALLOCATE', 'EXPLAIN', 'SHOW', 'DESCRIBE'],
   ],
   'rare-statements': [
-    ...OBJECTS,
-    ...['CREATE TABLE', 'SELECT', 'INSERT', 'UPDATE', 'MERGE', 'COPY', 'ATTACH', 'DETACH'],
-    ...['PREPARE', 'EXECUTE', 'DEALLOCATE', 'EXPLAIN', 'SHOW', 'DESCRIBE', 'SET', 'RESET'],
-    ...['BEGIN', 'COMMIT', 'COMMENT', 'ALTER VIEW'],
+    ...[
+      ...WRITES,
+      ...TRANSACTIONS,
+      ...createAndDrop('SCHEMA', 'SEQUENCE', 'TYPE', 'MACRO', 'VIEW'),
+    ],
+    ...[
+      'CREATE TABLE',
+      'SELECT',
+      'MERGE',
+      'COPY',
+      'PREPARE',
+      'EXECUTE',
+      'DEALLOCATE',
+      'EXPLAIN',
+      'SET',
+      'RESET',
+    ],
   ],
   'large-writes': [...WRITES, 'CREATE TABLE', 'SELECT', 'COPY'],
   replication: [
     ...[...WRITES, ...TRANSACTIONS, 'SELECT', 'MERGE', 'TRUNCATE', 'COPY', 'ALTER TABLE'],
-    ...['CREATE TABLE', 'CREATE SEQUENCE', 'CREATE VIEW', 'CREATE MACRO', 'CREATE INDEX'],
-    ...['PREPARE', 'EXECUTE', 'EXPLAIN', 'SET', 'RESET', 'ATTACH', 'USE'],
+    ...['CREATE TABLE', 'PREPARE', 'EXECUTE', 'EXPLAIN', 'SET', 'RESET'],
   ],
   queries: [
     ...[...WRITES, ...TRANSACTIONS, ...STORAGE, 'CREATE TABLE', 'ALTER TABLE'],
@@ -45,7 +57,7 @@ export const STATEMENT_KINDS: Readonly<Record<string, readonly string[]>> = {
   ],
   'attach-storm': [...TRANSACTIONS, ...STORAGE, 'CREATE TABLE', 'SELECT', 'INSERT', 'RESET'],
   deliveries: [
-    ...[...WRITES, ...TABLES, ...createAndDrop('INDEX')],
+    ...[...WRITES, ...TABLES, 'CREATE INDEX'],
     ...['SELECT', 'MERGE', 'BEGIN', 'ROLLBACK'],
   ],
   'protocol-states': [...WRITES, ...TRANSACTIONS, ...TABLES, 'SELECT', 'CREATE SEQUENCE'],

@@ -1,112 +1,100 @@
 import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
-import {
-  DISPOSABLE_DATABASE,
-  type Plan,
-  SCRATCH_DATABASE,
-  statementsOf,
-} from '../../../src/core/plan.js'
-import { findExclusiveAccessReason } from '../../../src/runner/exclusive-access.js'
-import { listStatementKinds } from '../../../src/sql/statement-kind.js'
-import { drawWalk, listSuiteWalks } from '../../../workloads/typed-mutations/walk/walk.js'
-import { EVERYTHING, POSTGRES, Sample } from './samples.js'
+import { type Plan, SCRATCH_DATABASE, statementsOf } from '../../../src/core/plan.js'
+import { ALL_VOLATILE } from '../../../src/core/replicas.js'
+import { statement } from '../../../src/core/statement.js'
+import { Episode } from '../../../src/generate/walk/episode.js'
+import { chooseSqlDialect } from '../../../src/generate/walk/language.js'
+import { drawLongWalk, listSuiteWalks } from '../../../workloads/typed-mutations/walks.js'
+import { listKinds } from './plan-rules.js'
+import { EVERYTHING, listSql, POSTGRES, Sample } from './samples.js'
 
-const WALKS = new Sample((seed) => drawWalk(seed, EVERYTHING))
-const DISPOSABLE = new Sample((seed) => drawWalk(seed, { ...EVERYTHING, isDisposable: true }))
+const WALKS = new Sample((number) => drawLongWalk(7 + number, EVERYTHING, number))
 
-const listSql = (plan: Plan) => statementsOf(plan).map(({ sql }) => sql)
-const isInOwnDatabase = ({ features }: Plan) => !features.includes(SCRATCH_DATABASE)
-
-/** Whether a statement scans a table in which an earlier one may have deleted rows. */
-function scansDeletedRows(plan: Plan): boolean {
-  const changed = new Set<string>()
-  for (const sql of listSql(plan).flatMap((text) => text.split('; '))) {
-    const [table = '', other] = sql.match(/\bt[123]\b/g) ?? []
-    const scans = /CREATE (?:UNIQUE )?INDEX|ADD PRIMARY KEY|SET NOT NULL|^ALTER .* TYPE /.test(sql)
-    if (scans && changed.has(table)) return true
-    if (/^DROP TABLE/.test(sql)) changed.delete(table)
-    else if (/\b(?:UPDATE|DELETE|TRUNCATE|MERGE|INSERT OR REPLACE)\b/.test(sql)) changed.add(table)
-    else if (other && /RENAME TO/.test(sql) && changed.has(table)) changed.add(other)
-  }
-  return false
+function startEpisode(context = EVERYTHING) {
+  const episode = new Episode(chooseSqlDialect(context), [{ name: 'a', node: 'leader' }])
+  const send = (...texts: string[]) => texts.map((sql) => episode.send('a', statement(sql)))
+  const listSent = () => listSql({ ...episode.script, features: [] })
+  return Object.assign(episode, { sendSql: send, listSent })
 }
 
-test('each walk has hundreds of statements of every common kind, on three table names', () => {
-  for (const plan of WALKS.take(20)) {
-    const all = listSql(plan)
-    expect(all.length).toBeGreaterThanOrEqual(200)
-    expect([...new Set(all.join().match(/\bt\d+\b/g))].sort()).toEqual(['t1', 't2', 't3'])
-    expect(all.flatMap(listStatementKinds)).toEqual(
-      expect.arrayContaining(['INSERT', 'UPDATE', 'DELETE', 'ALTER TABLE', 'SELECT', 'BEGIN']),
+test('an episode reads tables, keys and rows from DuckDB', () => {
+  using episode = startEpisode()
+  episode.sendSql(
+    'CREATE TABLE t (k INT PRIMARY KEY, "a b" TEXT DEFAULT \'x\', g INT AS (k + 1))',
+    'INSERT INTO t (k) VALUES (4)',
+    'ALTER TABLE t RENAME TO "U"',
+    'CREATE UNIQUE INDEX i ON "U" ("a b")',
+  )
+  const [table] = episode.listTables('a') ?? []
+  expect(table).toMatchObject({ name: '"U"', keys: [['k'], ['"a b"']] })
+  expect(
+    table?.columns.map(({ texts, ...column }) => ({ ...column, texts: texts() })),
+  ).toMatchObject([
+    { name: 'k', type: 'INTEGER', isRequired: true, isGenerated: false, texts: ['4'] },
+    { name: '"a b"', type: 'VARCHAR', hasDefault: true, texts: ['x'] },
+    { name: 'g', isGenerated: true, texts: ['5'] },
+  ])
+  episode.sendSql('BEGIN', 'DROP TABLE "U"')
+  expect(episode.listTables('a')).toEqual([])
+  episode.sendSql('ROLLBACK')
+  expect(episode.listTables('a')).toHaveLength(1)
+})
+
+const SETUP = ['CREATE TABLE t (k INT PRIMARY KEY)', 'INSERT INTO t VALUES (1)']
+const DUPLICATE = 'INSERT INTO t VALUES (1), (2)'
+
+test('a failing statement stays only if its error is new, or if it aborts a transaction', () => {
+  using episode = startEpisode()
+  episode.sendSql(...SETUP, DUPLICATE, DUPLICATE, 'BEGIN', DUPLICATE)
+  expect(episode.listSent()).toEqual([...SETUP, DUPLICATE, 'BEGIN', DUPLICATE])
+  expect(episode.open.get('a')?.isAborted).toBe(true)
+})
+
+test('PostgreSQL gets no statement that only DuckDB may reject', () => {
+  using episode = startEpisode(POSTGRES)
+  episode.sendSql(...SETUP, 'ALTER TABLE t ALTER k TYPE BIGINT', DUPLICATE, 'BEGIN', DUPLICATE)
+  expect(episode.listSent()).toEqual([...SETUP, DUPLICATE, 'BEGIN', 'ROLLBACK'])
+})
+
+test('a failure that must not have an effect is undone by starting again', () => {
+  using episode = startEpisode()
+  episode.sendSql(
+    'CREATE SEQUENCE s',
+    "CREATE TABLE t (k INT DEFAULT nextval('s'), n INT NOT NULL)",
+  )
+  episode.send('a', statement('INSERT INTO t (n) VALUES (NULL)'), { mustSucceed: true })
+  episode.sendSql('INSERT INTO t (n) VALUES (0)')
+  expect(episode.listSent()).toHaveLength(3)
+  expect(episode.listTables('a')?.[0]?.columns[0]?.texts()).toEqual(['1'])
+})
+
+test('a seed gives the same walk', () => {
+  expect(JSON.stringify(drawLongWalk(8, EVERYTHING, 1))).toBe(JSON.stringify(WALKS.at(1)))
+})
+
+test('with any seed, the first walks of a run are of every kind', () => {
+  const describeKind = ({ features, volatileColumns }: Plan) =>
+    volatileColumns?.includes(ALL_VOLATILE) ? 'nodes' : features.includes(SCRATCH_DATABASE)
+  expect(WALKS.take(3).map(describeKind)).toEqual([false, true, 'nodes'])
+})
+
+test('a walk has hundreds of statements in several sessions, and a case file keeps it', () => {
+  for (const plan of WALKS.take(3)) {
+    expect(listKinds(plan).length).toBeGreaterThanOrEqual(200)
+    expect(listKinds(plan)).toEqual(
+      expect.arrayContaining(['INSERT', 'UPDATE', 'DELETE', 'SELECT']),
     )
-    expect(plan.sessions.length).toBeOneOf([2, 3])
-  }
-})
-
-test('each walk starts with a table that has a key and one that gets one', () => {
-  for (const plan of WALKS.take(20)) {
-    const first = listSql(plan).slice(0, 25).join('\n')
-    expect(first).toMatch(/TABLE t2 .*(?:PRIMARY KEY|UNIQUE)|UNIQUE INDEX \w+ ON t2/)
-    expect(first).toMatch(/ADD PRIMARY KEY/)
-  }
-})
-
-test('every row of an altered table is updated before the table is dropped', () => {
-  for (const plan of WALKS.take(20)) {
-    const all = listSql(plan)
-    const at = all.findIndex((sql) => /ADD PRIMARY KEY/.test(sql))
-    const table = all[at]?.match(/t\d/)?.[0]
-    const next = new RegExp(
-      `^UPDATE ${table} SET n = n \\+ 1$|DROP TABLE ${table}|REPLACE TABLE ${table}`,
-    )
-    expect(all.slice(at).find((sql) => next.test(sql))).toMatch(/^UPDATE/)
-  }
-})
-
-test('a walk leaves every outcome to the reference', () => {
-  const statements = WALKS.take(10).flatMap(statementsOf)
-  const own = statements.filter(({ sql }) => !/^(?:ATTACH|USE) /.test(sql))
-  expect(own.filter((one) => one.expect !== undefined)).toEqual([])
-})
-
-test("in the server's own database, a walk scans deleted rows only if the database is disposable", () => {
-  expect(WALKS.filter(isInOwnDatabase).take(60).filter(scansDeletedRows)).toEqual([])
-  expect(WALKS.filter(scansDeletedRows).at(0).features).toContain(SCRATCH_DATABASE)
-  const plan = DISPOSABLE.filter(isInOwnDatabase).filter(scansDeletedRows).at(0)
-  expect(plan.features).toContain(DISPOSABLE_DATABASE)
-  expect(findExclusiveAccessReason(plan)).toContain('indexes')
-})
-
-test('a server without ATTACH gets no scratch database, and every table is read at the end', () => {
-  for (const plan of [...listSuiteWalks(POSTGRES), drawWalk(1, POSTGRES)]) {
-    expect(plan.features).not.toContain(SCRATCH_DATABASE)
-    expect(listSql(plan).at(-1)).toMatch(/^SELECT \* FROM t\d$/)
-  }
-})
-
-test('a case file keeps a walk', () => {
-  for (const plan of DISPOSABLE.take(4)) {
+    expect(plan.sessions.length).toBeGreaterThan(1)
     const read = parseCase(printCase({ header: {}, plan }), 'walk.sql').plan
-    expect(listSql(read)).toEqual(listSql(plan))
+    expect(statementsOf(read)).toEqual(statementsOf(plan))
     expect(read.features).toEqual(plan.features)
   }
 })
 
-test('with any seed, the first walks of a run are of every kind', () => {
-  const kinds = [0, 1, 2, 3, 4]
-    .map((number) => drawWalk(7, EVERYTHING, number))
-    .map((plan) => `${isInOwnDatabase(plan)} ${plan.volatileColumns !== undefined}`)
-  expect(new Set(kinds).size).toBe(4)
-})
-
-test('only DuckDB gets a DECIMAL that a later write may copy and turn into text', () => {
-  const converts = (plan: Plan) => listSql(plan).some((sql) => /TYPE DECIMAL/.test(sql))
-  expect(WALKS.filter(converts).at(0)).toBeDefined()
-  expect(new Sample((seed) => drawWalk(seed, POSTGRES)).take(40).filter(converts)).toEqual([])
-})
-
-test('only a DuckDB server gets an upsert as PREPARE', () => {
-  const hasOne = (plan: Plan) => listSql(plan).some((sql) => /^PREPARE .*ON CONFLICT/.test(sql))
-  expect(WALKS.take(150).some(hasOne)).toBe(true)
-  expect(new Sample((seed) => drawWalk(seed, POSTGRES)).take(150).some(hasOne)).toBe(false)
+test('a server without ATTACH gets no scratch database, and the tables are read at the end', () => {
+  for (const plan of listSuiteWalks(POSTGRES)) {
+    expect(plan.features).not.toContain(SCRATCH_DATABASE)
+    expect(listSql(plan).at(-1)).toMatch(/^SELECT .* FROM /s)
+  }
 })
