@@ -36,72 +36,56 @@ ducklake-metadata add-column add-data-files add-field attach-existing attach-hid
   table-deletions table-info table-insertions table-stats three-sessions time-travel-time
   time-travel-version top-n-files transaction-lives-after-probe truncate update-option update-rows
   upkeep-reads whole-file-delete writer-waited
-ducklake-client add-column alter-default alter-not-null alter-struct-field alter-type attach
-  attach-again attach-inlining attach-read-only checked-writes checkpoint cleanup comment commit
-  commit-message conflict count create-object-again create-table create-table-as default-value
-  delete delete-using dependent-object drop-column drop-object drop-schema drop-table duplicate-rows
-  expire expression filter flush generated-query history-in-transaction initial-option
-  insert insert-by-name insert-select invalid-ddl invalid-row literal macro merge merge-adjacent
-  merge-by-source merge-shorthand mixed-case-names modelled-reads order-by partition quoted-names
-  read read-as-text rename-column rename-object rename-table rewrite rollback schema set-option
-  snapshots sort subquery table-changes table-replaced target-alias time-travel time-travel-by-time
-  truncate update update-from update-tuple upkeep-rolled-back view write-dozens write-many
-  write-with-cte
-attach-storm alias-collision attach attach-commit attach-file attach-file-again
-  attach-file-still-held attach-if-not-exists attach-options attach-or-replace attach-read-only
-  attach-rollback attach-unusual-name attach-wrong-option checkpoint commit-after-detach
-  concurrent-commit copy-database create-table cross-database default-of-another detach
-  detach-default-of-another detach-in-transaction detach-own-default detach-own-work detach-unknown
-  detach-while-busy every-catalog list-databases parquet-round-trip read read-detached
-  read-only-without-file reconnect reopen replace-file same-file-twice stranded
-  transaction-across-databases two-readers two-spellings unqualified-name use use-home use-unknown
-  wal-replay write-home write-read-only write-two-databases
-typed-mutations abandoned-transaction add-column add-primary-key aggregate alter-default
-  alter-not-null alter-struct-field alter-type bad-parameter-in-transaction check checked-writes
-  checkpoint comment commit compile-error-in-transaction compound-key concurrent-writers copy-in
-  copy-in-binary copy-in-csv copy-in-many copy-in-text copy-options copy-out-old-syntax
-  create-object-again create-table create-table-as database-copied ddl-after-uncommitted-write
-  ddl-beside-snapshot default-value delete delete-using dependent-object described-table drop-column
-  drop-index drop-object drop-schema drop-table duplicate-rows echo explained-changes expression
-  extreme-values filter foreign-key generated-column generated-query group-by identical-write
-  idle-connection idle-time idle-transaction index index-lookup insert insert-by-name
-  insert-or-ignore insert-or-replace insert-select integrity-checks invalid-ddl invalid-row
-  key-update large-copy literal long-batch long-expression long-literal long-parameter
-  long-transaction long-value long-values macro many-columns many-parameters merge merge-by-source
-  merge-shorthand mixed-case-names nested-begin nextval-in-failed-write nextval-in-query
-  nextval-rolled-back nul-byte null-order on-conflict-nothing on-conflict-update parameter
-  parameter-list parquet-round-trip pause prepare-in-sql prepare-other-types rare-forms
-  read-elsewhere reconnect rename-column rename-object rename-table reopen repetition returning
-  rollback row-groups runtime-error-in-transaction schema scratch-database sequence session-changes
-  session-default-database session-prepare session-setting session-temporary-table session-time-zone
-  session-values session-variable several-keys statement-reused subquery table-replaced target-alias
-  truncate type-array type-bigint type-bignum type-bit type-blob type-boolean type-date type-decimal
-  type-double type-enum type-float type-geometry type-hugeint type-integer type-interval type-json
-  type-list type-map type-nested-list type-smallint type-struct type-time type-time-ns
-  type-timestamp type-timestamp-ms type-timestamp-ns type-timestamp-s type-timestamptz type-timetz
-  type-tinyint type-ubigint type-uhugeint type-uinteger type-union type-usmallint type-utinyint
-  type-uuid type-varchar type-variant unique-index unordered-nextval unordered-source
-  unordered-target update update-from update-row update-tuple user-type variables view
-  volatile-add-column volatile-change-type volatile-create-as volatile-default volatile-macro
-  volatile-prepare volatile-set-default volatile-values volatile-variable volatile-view
-  volatile-write wal-replay write-beside-snapshot write-dozens write-in-explain write-many
-  write-with-cte
+ducklake-client add-column alter-default alter-struct-field alter-type attach attach-again
+  attach-inlining attach-read-only checked-writes checkpoint cleanup comment commit commit-message
+  conflict count create-table create-table-as default-value default-values delete delete-using
+  drop-column drop-not-null drop-object drop-table duplicate-rows expire filter flush
+  generated-query history-in-transaction initial-option insert insert-by-name insert-select
+  literal-without-cast macro many-columns merge merge-adjacent merge-by-source merge-shorthand
+  modelled-reads not-null order-by partition read read-as-text rename-column rename-object
+  rename-table rewrite rollback schema set-not-null set-option snapshots sort table-changes
+  table-macro table-replaced time-travel time-travel-by-time truncate update update-from
+  update-tuple upkeep-rolled-back use-object view write-many write-with-cte
+attach-storm aggregate attach attach-file attach-read-only checkpoint commit copy-database
+  create-table create-table-as delete delete-using described-table detach drop-index drop-table
+  filter generated-query index insert insert-select key-update list-databases merge null-order
+  overlapping-transactions parquet-round-trip read reconnect reopen rollback storage truncate update
+  update-from upsert use use-home wal-replay write-many
+typed-mutations add-column add-primary-key aggregate alter-default alter-struct-field alter-type
+  attach attach-file attach-read-only batch check checked-writes checkpoint comment commit
+  concurrent-writers copy-database copy-in copy-in-binary copy-in-csv copy-in-text create-table
+  create-table-as default-expression default-value default-values delete delete-using
+  descending-index described-table detach dollar-quotes drop-column drop-index drop-not-null
+  drop-object drop-table duplicate-rows execute-again explained-write expression-index
+  failing-statement filter foreign-key generated-column generated-query index insert insert-by-name
+  insert-select integrity-checks key-update list-databases literal-without-cast macro many-columns
+  merge merge-by-source merge-shorthand named-constraint not-null null-order
+  overlapping-transactions parameter parquet-round-trip prepare-in-sql read reconnect rename-column
+  rename-object rename-table reopen repeated-write returning rollback schema scratch-database
+  sequence sequence-owner session-setting session-variable set-not-null storage table-macro
+  table-replaced temporary-object temporary-table truncate type-array type-bigint type-bignum
+  type-bit type-blob type-boolean type-date type-decimal type-double type-enum type-float
+  type-geometry type-hugeint type-integer type-interval type-json type-list type-map
+  type-nested-list type-smallint type-struct type-time type-time-ns type-timestamp type-timestamp-ms
+  type-timestamp-ns type-timestamp-s type-timestamptz type-timetz type-tinyint type-ubigint
+  type-uhugeint type-uinteger type-union type-usmallint type-utinyint type-uuid type-varchar
+  type-variant unique update update-from update-tuple upsert use use-home use-object user-type view
+  volatile-column volatile-write wal-replay write-many write-with-cte
 node-postgres array-parameters arrays batch boundary-values delete error-in-transaction insert
   named-twice parameters transaction update
 deliveries aggregate all-binary another-node another-session-named batch-pipeline
   batch-pipeline-binary batch-pipeline-each batch-simple binary-parameters copy ddl-add-column
-  ddl-create-again ddl-drop-column ddl-index default-value delete described drop-index echo extended
-  extended-binary fails-binder fails-catalog fails-constraint fails-conversion
-  fails-inside-transaction fails-out-of-range fails-parser index insert inside-transaction literal
-  many-rows merge named named-after-ddl named-binary named-parameters named-twice nested-expression
-  no-rows parameter parameters pipeline pipeline-binary pipeline-each portal-1 portal-2
-  portal-abandoned portal-all portal-binary reconnected returning simple type-array type-bigint
-  type-bignum type-bit type-blob type-boolean type-date type-decimal type-double type-enum
-  type-float type-geometry type-hugeint type-integer type-interval type-json type-list type-map
-  type-nested-list type-smallint type-struct type-time type-time-ns type-timestamp type-timestamp-ms
-  type-timestamp-ns type-timestamp-s type-timestamptz type-timetz type-tinyint type-ubigint
-  type-uhugeint type-uinteger type-union type-usmallint type-utinyint type-uuid type-varchar
-  type-variant unique-index update value-in-condition
+  ddl-create-again ddl-drop-column ddl-index delete described echo extended extended-binary
+  fails-binder fails-catalog fails-constraint fails-conversion fails-inside-transaction
+  fails-out-of-range fails-parser insert inside-transaction many-rows merge named named-after-ddl
+  named-binary named-parameters named-twice nested-expression no-rows parameters pipeline
+  pipeline-binary pipeline-each portal-1 portal-2 portal-abandoned portal-all portal-binary
+  reconnected returning simple truncate type-array type-bigint type-bignum type-bit type-blob
+  type-boolean type-date type-decimal type-double type-enum type-float type-geometry type-hugeint
+  type-integer type-interval type-json type-list type-map type-nested-list type-smallint type-struct
+  type-time type-time-ns type-timestamp type-timestamp-ms type-timestamp-ns type-timestamp-s
+  type-timestamptz type-timetz type-tinyint type-ubigint type-uhugeint type-uinteger type-union
+  type-usmallint type-utinyint type-uuid type-varchar type-variant update value-in-condition
 protocol-states abandoned-portal abandoned-portal-in-transaction cancel-idle
   cancel-idle-in-transaction cancel-in-transaction cancel-running compile-error-in-transaction
   connection-ends-in-transaction described-in-transaction described-nextval described-write empty
@@ -110,9 +94,9 @@ protocol-states abandoned-portal abandoned-portal-in-transaction cancel-idle
   pages-in-transaction pipeline-error-each pipeline-error-one-sync pipeline-transaction
   pipeline-transaction-fails pipeline-writes-each refused-in-failed-transaction
   second-statement-fails second-statement-fails-in-transaction skip-until-sync
-drivers Django DuckDB HikariCP SQLAlchemy asyncpg cancel copy error insert
-  long-names lookup node-postgres pages pgjdbc pgx pool postgres.js psycopg savepoint
-  temporary-tables tokio-postgres transaction
+drivers Django DuckDB HikariCP SQLAlchemy asyncpg cancel copy error insert long-names lookup
+  node-postgres pages pgjdbc pgx pool postgres.js psycopg savepoint temporary-tables tokio-postgres
+  transaction
 queries aggregate aggregate-any aggregate-chosen aggregate-ordered-with-ties aggregate-unordered
   altered-table any-write checkpoint column-functions columns-by-pattern columns-in-call
   computed-column correlation cte cte-recursive delete describe distinct distinct-on-any
@@ -131,28 +115,24 @@ large-results cells-1-mib cells-64-kib copy extended extended-binary extended-pa
   prepared-pages-binary rows-100 rows-1000 rows-10000 rows-1024 rows-2048 rows-4096 rows-65536
   simple wide-row
 failover cut-connections
-rare-statements checked-writes copy-options copy-out-old-syntax database-copied described-table
-  explained-changes index integrity-checks macro merge-shorthand prepare-in-sql prepare-other-types
-  rare-forms schema sequence update-row user-type variables view
-large-writes checked-writes copy-in delete integrity-checks large-copy long-batch long-transaction
-  long-value long-values many-columns many-parameters parameter-list row-groups update
+rare-statements commit copy-in copy-in-binary copy-in-csv copy-in-text create-table delete
+  delete-using drop-object execute-again explained-write failing-statement insert insert-select
+  key-update macro merge merge-shorthand overlapping-transactions prepare-in-sql repeated-write
+  rollback schema sequence session-setting session-variable table-macro temporary-object truncate
+  update update-from upsert use-object user-type view write-many
+large-writes listed
 attach-storm-concurrent burst ramp reconnect-all sawtooth
 tenants attached catalog databases prepare rows setting statement temp variable
-introspection add-column alter-default alter-not-null alter-type compound-key create-table
-  create-view default-value drop-column drop-index drop-table drop-view foreign-key former-name
-  index pgjdbc-getcolumns pgjdbc-getimportedkeys pgjdbc-getindexinfo pgjdbc-getprimarykeys
-  pgjdbc-gettables psql-d psql-dt rename-column rename-table sqlalchemy-get-columns
+introspection add-column alter-default alter-type create-table create-view default-value drop-column
+  drop-index drop-not-null drop-table drop-view foreign-key former-name index literal-without-cast
+  not-null pgjdbc-getcolumns pgjdbc-getimportedkeys pgjdbc-getindexinfo pgjdbc-getprimarykeys
+  pgjdbc-gettables psql-d psql-dt rename-column rename-table set-not-null sqlalchemy-get-columns
   sqlalchemy-get-foreign-keys sqlalchemy-get-indexes sqlalchemy-get-pk-constraint
-  sqlalchemy-get-table-names sqlalchemy-get-view-names type-bigint type-blob type-boolean type-date
-  type-decimal type-double type-float type-integer type-interval type-smallint type-time
-  type-timestamp type-timestamptz type-uuid type-varchar unique-index
-replication add-column delete insert-select nextval-in-failed-write nextval-in-query
-  nextval-rolled-back session-default-database session-prepare session-setting
-  session-temporary-table session-time-zone session-values session-variable truncate
-  unordered-nextval unordered-source unordered-target update volatile-add-column
-  volatile-change-type volatile-create-as volatile-default volatile-macro volatile-prepare
-  volatile-set-default volatile-values volatile-variable volatile-view volatile-write
-  write-in-explain
+  sqlalchemy-get-table-names sqlalchemy-get-view-names
+replication commit copy-in copy-in-binary copy-in-csv copy-in-text create-table delete delete-using
+  execute-again explained-write failing-statement insert insert-select key-update merge
+  overlapping-transactions prepare-in-sql repeated-write rollback session-setting session-variable
+  temporary-table truncate update update-from upsert volatile-column volatile-write write-many
 `
 
 export function listWorkloadFeatures(workload: string): readonly string[] {

@@ -92,7 +92,7 @@ export interface StoredCases {
   readonly build: (seed: bigint, position: number) => Plan | undefined
 }
 
-/** A named source of plans. Generation does no I/O. */
+/** A named source of plans. Generation never reaches the subject. */
 export interface Workload {
   readonly name: string
   readonly summary: string

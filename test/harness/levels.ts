@@ -26,6 +26,7 @@ const ESSENTIAL_FILES = {
     'test/integration/targets/catalog-query-guard.test.ts',
     'test/integration/targets/containment/',
     'test/integration/targets/copy-guard.test.ts',
+    'test/integration/workloads/walk-limits.test.ts',
     'test/postgres/bystander.test.ts',
     'test/postgres/traffic.test.ts',
   ],
@@ -173,11 +174,14 @@ export const SLOW_FILES: readonly string[] = [
   'test/integration/wire/copy-in.test.ts',
   'test/integration/workloads/cancelled-effects.test.ts',
   'test/integration/workloads/dimensions.test.ts',
+  'test/integration/workloads/ducklake-client.test.ts',
   'test/integration/workloads/ducklake-metadata/many-plans.test.ts',
   'test/integration/workloads/ducklake-writers.test.ts',
   'test/integration/workloads/many-plans.test.ts',
   'test/integration/workloads/query-yield.test.ts',
   'test/integration/workloads/table-model.test.ts',
+  'test/integration/workloads/typed-mutations.test.ts',
+  'test/integration/workloads/walk-episode.test.ts',
   'test/integration/workloads/walk.test.ts',
   'test/integration/workloads/writes.test.ts',
   'test/mutants/any-server.test.ts',
@@ -209,8 +213,6 @@ export const SLOW_FILES: readonly string[] = [
   'test/unit/workloads/ducklake-metadata/plans.test.ts',
   'test/unit/workloads/limited-servers.test.ts',
   'test/unit/workloads/plans.test.ts',
-  'test/unit/workloads/shared-sql.test.ts',
-  'test/unit/workloads/typed-mutations.test.ts',
 ]
 
 export const LISTED_PATHS = [...Object.values(ESSENTIAL_FILES).flat(), ...SLOW_FILES]

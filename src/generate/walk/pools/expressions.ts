@@ -1,7 +1,7 @@
 import { pickAny } from '../../swarm.js'
 import type { Column, Scene } from '../scene.js'
 import { fill, type Part, q, type Value } from '../sql.js'
-import { isComparable, isInteger } from './types.js'
+import { isComparable, isExact, isInteger } from './types.js'
 
 /** Each `?` is an operand of the result's type. No form makes values grow quickly. */
 const FORMS: readonly (readonly [
@@ -97,7 +97,8 @@ export function drawCondition(scene: Scene, scope: readonly Column[], depth = 1)
   return dice.pick([
     isNull,
     () => q`${column.name} ${dice.pick(['IN', 'IN', 'NOT IN'])} (${[drawValue(), drawValue()]})`,
-    () => q`${column.name} BETWEEN ${drawValue()} AND ${drawValue()}`,
+    () =>
+      isExact(column.type) ? q`${column.name} BETWEEN ${drawValue()} AND ${drawValue()}` : isNull(),
     () => q`${column.name} = ${drawExpression(scene, column.type, scope)}`,
     () =>
       depth > 0

@@ -8,7 +8,7 @@ import { NAME_POOL, Names } from '../../../src/generate/walk/pools/names.js'
 import { VALUE_POOL, Values } from '../../../src/generate/walk/pools/values.js'
 import { literal } from '../../../src/generate/writer.js'
 import { evaluateInDuckDB } from '../../../src/targets/duckdb/evaluate.js'
-import { EVERYTHING } from './samples.js'
+import { EVERYTHING } from '../../unit/workloads/samples.js'
 
 const FOLDER = join(import.meta.dirname, '../../../src/generate/walk/operations')
 const DUCKDB = chooseSqlDialect(EVERYTHING)
@@ -37,8 +37,13 @@ test('no slot of an operation has its own list of types, values or names', () =>
   const found = readdirSync(FOLDER).flatMap((file) =>
     listOwnLists(readFileSync(join(FOLDER, file), 'utf8')).map((list) => `${file}: ${list}`),
   )
-  // These are the aliases of an upsert and SQL functions, not slots.
-  expect(found).toEqual(["reads.ts: ['min', 'max']", "writes.ts: ['excluded', 'x']"])
+  // None of these fills a slot: they are needs, functions, a setting and the aliases of an upsert.
+  expect(found).toEqual([
+    "objects.ts: ['trigger', 'plain']",
+    "reads.ts: ['min', 'max']",
+    "sessions.ts: ['integer_division', 'false', 'true', '7 / 2']",
+    "writes.ts: ['excluded', 'x']",
+  ])
 })
 
 function drawMany(type: string, count: number) {

@@ -3,8 +3,8 @@ import { DISPOSABLE_DATABASE, type Plan, SCRATCH_DATABASE } from '../../../src/c
 import { findExclusiveAccessReason } from '../../../src/runner/exclusive-access.js'
 import { listIdentifiers } from '../../../src/sql/identifiers.js'
 import { drawLongWalk } from '../../../workloads/typed-mutations/walks.js'
-import { listForeignSchemas } from './plan-rules.js'
-import { EVERYTHING, POSTGRES, Sample } from './samples.js'
+import { listForeignSchemas } from '../../unit/workloads/plan-rules.js'
+import { EVERYTHING, POSTGRES, Sample } from '../../unit/workloads/samples.js'
 import { listWalked, type Walked } from './walk-steps.js'
 
 // The limits in "The walk" of docs/reference/what-is-tested.md. Each check must also see a violation

@@ -6,8 +6,8 @@ import { statement } from '../../../src/core/statement.js'
 import { Episode } from '../../../src/generate/walk/episode.js'
 import { chooseSqlDialect } from '../../../src/generate/walk/language.js'
 import { drawLongWalk, listSuiteWalks } from '../../../workloads/typed-mutations/walks.js'
-import { listKinds } from './plan-rules.js'
-import { EVERYTHING, listSql, POSTGRES, Sample } from './samples.js'
+import { listKinds } from '../../unit/workloads/plan-rules.js'
+import { EVERYTHING, listSql, POSTGRES, Sample } from '../../unit/workloads/samples.js'
 
 const WALKS = new Sample((number) => drawLongWalk(7 + number, EVERYTHING, number))
 

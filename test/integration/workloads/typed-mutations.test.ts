@@ -4,9 +4,15 @@ import type { OptionalSyntax } from '../../../src/core/shared-sql.js'
 import { getCaseList } from '../../../src/generate/combinations/sequence.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 import { installDuckDB2 } from '../../duckdb-2.js'
-import { listKinds, testSequentialPlans } from './plan-rules.js'
-import { checkOnGrowingSample, EVERYTHING, POSTGRES, printSql, sampleOf } from './samples.js'
-import { STATEMENT_KINDS } from './statement-kinds.js'
+import { listKinds, testSequentialPlans } from '../../unit/workloads/plan-rules.js'
+import {
+  checkOnGrowingSample,
+  EVERYTHING,
+  POSTGRES,
+  printSql,
+  sampleOf,
+} from '../../unit/workloads/samples.js'
+import { STATEMENT_KINDS } from '../../unit/workloads/statement-kinds.js'
 import { listWalked } from './walk-steps.js'
 
 const sample = sampleOf(typedMutations)

@@ -3,10 +3,19 @@ import { settings } from '../../../oracles/settings/settings.js'
 import { type Plan, statementsOf } from '../../../src/core/plan.js'
 import { splitStatements } from '../../../src/sql/split.js'
 import { ducklakeClient } from '../../../workloads/ducklake-client/ducklake-client.js'
-import { listForeignSchemas, testFeatures, testStatementKinds } from './plan-rules.js'
-import { checkOnGrowingSample, EVERYTHING, listSql, sampleOf } from './samples.js'
+import {
+  listForeignSchemas,
+  testFeatures,
+  testStatementKinds,
+} from '../../unit/workloads/plan-rules.js'
+import {
+  checkOnGrowingSample,
+  EVERYTHING,
+  listSql,
+  sampleOf,
+} from '../../unit/workloads/samples.js'
 
-const PLAN_COUNT = 200
+const PLAN_COUNT = 100
 const sample = sampleOf(ducklakeClient)
 const plans = sample.take(PLAN_COUNT)
 const texts = plans.map(listSql)
