@@ -26,7 +26,6 @@ export * from './generate/script.js'
 export {
   buildAttach,
   buildFileOperation,
-  drawStorageSteps,
   type FileOperation,
   NEWEST_TYPES,
   STORAGE_SESSION,
@@ -48,9 +47,7 @@ export {
 export * from './generate/combinations/combination.js'
 export {
   labelSteps,
-  moveToScratch,
   nameCombination,
-  nameOwnObjects,
   recountCombinations,
   SCRATCH,
 } from './generate/combinations/listed-plan.js'
@@ -124,7 +121,7 @@ export {
   listStored,
   type Table as WalkTable,
 } from './generate/walk/scene.js'
-export { type Part, printSql, q } from './generate/walk/sql.js'
+export { printSql, q } from './generate/walk/sql.js'
 export { FAMILIES, type Family as OperationFamily } from './generate/walk/subset.js'
 export { drawWalk, type WalkOptions } from './generate/walk/walk.js'
 export { Walker } from './generate/walk/walker.js'
@@ -249,7 +246,7 @@ export * from './core/plan.js'
 export * from './core/prediction.js'
 export * from './core/profile.js'
 export * from './core/protocol-test.js'
-export { ALL_VOLATILE, listReplicas } from './core/replicas.js'
+export { listReplicas } from './core/replicas.js'
 export * from './core/server-report.js'
 export { isFatalMismatch } from './core/severity.js'
 export * from './core/statement.js'

@@ -1,11 +1,9 @@
 import {
   type CaseList,
-  type Dice,
   type NodeChoice,
   newScript,
   type Plan,
   type Script,
-  transactionOf,
   type WorkloadContext,
 } from '../src/building-blocks.js'
 
@@ -25,21 +23,6 @@ export function createPlanState(
   const all = Object.entries(nodes).map(([name, node]) => ({ name, node }))
   const sessions = context.supports('multi-session') ? all : all.slice(0, 1)
   return { script: newScript(sessions), context, nextNumber: 1 }
-}
-
-export function areAllSessionsIdle({ script }: PlanState): boolean {
-  return script.sessions.every(({ name }) => transactionOf(script, name) === 'idle')
-}
-
-export function pickMatchingSession(
-  { script }: PlanState,
-  dice: Dice,
-  states: readonly string[] = ['idle', 'open'],
-  fits: (session: string) => boolean = () => true,
-): string | undefined {
-  const names = script.sessions.map(({ name }) => name)
-  const fit = names.filter((name) => states.includes(transactionOf(script, name)) && fits(name))
-  return fit.length === 0 ? undefined : dice.pick(fit)
 }
 
 /** Lists the combinations of a plan that cannot run, for `CaseList.unsupported`. */

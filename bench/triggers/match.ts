@@ -8,7 +8,7 @@ import type { Executed, Script, Table, Trigger } from './trigger.js'
 export type Half = 'open' | 'sealed'
 
 /** The hash of its source decides a trigger's half, and is its file name, which therefore tells nothing. */
-export function locateTrigger(source: string): string {
+function locateTrigger(source: string): string {
   const hash = createHash('sha256').update(source).digest('hex').slice(0, 8)
   return `${Number.parseInt(hash, 16) % 2 === 0 ? 'open' : 'sealed'}/${hash}.ts`
 }

@@ -29,7 +29,7 @@ export const WRITES: OperationFamily = {
 }
 
 /** Every operation. In a scratch database, all sessions stay where they are. */
-export function listFamilies(privacy: Privacy): readonly OperationFamily[] {
+function listFamilies(privacy: Privacy): readonly OperationFamily[] {
   const { writes: _, databases, ...others } = FAMILIES
   const operations = [...(privacy === 'scratch' ? [] : databases.operations), STORAGE]
   return [WRITES, ...Object.values(others), { ...databases, operations }]

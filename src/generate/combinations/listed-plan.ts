@@ -134,7 +134,7 @@ function orderByNode(scripts: readonly (readonly Step[])[]): readonly Step[] {
 }
 
 /** Each connection switches to the scratch database before its first statement. */
-export function moveToScratch(steps: readonly Step[]): readonly Step[] {
+function moveToScratch(steps: readonly Step[]): readonly Step[] {
   const moved = new Set<string>()
   const switched = steps.flatMap((step) => {
     if (step.kind === 'open') moved.delete(step.session)

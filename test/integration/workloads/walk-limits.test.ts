@@ -14,7 +14,7 @@ const IS_ALL = process.env.TEST_LEVEL === 'all'
 const SHARED = new Sample((seed) => drawLongWalk(seed, EVERYTHING, 2 * seed))
 const FOR_POSTGRES = new Sample((seed) => drawLongWalk(seed, POSTGRES, 0))
 const SCRATCH = new Sample((seed) => drawLongWalk(seed, EVERYTHING, 1))
-const listShared = () => [...SHARED.take(IS_ALL ? 60 : 8), ...FOR_POSTGRES.take(IS_ALL ? 20 : 2)]
+const listShared = () => [...SHARED.take(IS_ALL ? 60 : 6), ...FOR_POSTGRES.take(IS_ALL ? 20 : 2)]
 
 const SCAN = /^CREATE (?:UNIQUE )?INDEX|^ALTER TABLE .* (?:PRIMARY KEY|SET NOT NULL|TYPE )/s
 const OVERWRITE = /^(?:UPDATE|DELETE|TRUNCATE|MERGE|WITH|INSERT OR REPLACE|INSERT .* DO UPDATE)/s

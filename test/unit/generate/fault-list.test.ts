@@ -17,7 +17,7 @@ import { ducklakeMetadata } from '../../../workloads/ducklake-metadata/ducklake-
 import { listLastingObjects } from '../../../workloads/typed-mutations/list/lasting-objects.js'
 import { rareStatements } from '../../../workloads/typed-mutations/presets.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
-import { EVERYTHING } from '../workloads/samples.js'
+import { EVERYTHING, listSql } from '../workloads/samples.js'
 
 const faults = ['kill-follower', 'rebuild-follower']
 const context = { ...EVERYTHING, nodeActions: LAB_ACTIONS, nodeCount: 3, faults }
@@ -113,14 +113,17 @@ test('a suite has the basics through one rebuild, and each scenario three times 
   ])
 })
 
-test('a walk has two rebuilds in a row, between its transactions and with steps on both sides', () => {
-  for (let seed = 0; seed < 10; seed += 1) {
-    const walk = LIST.drawLonger?.(seed) as Plan
-    expect(listFaults(walk).join()).toBe('rebuild follower,fill-log,rebuild follower,use-recovered')
-    const places = walk.steps.flatMap((step, at) => (step.kind === 'fault' ? at : []))
-    expect(listIdlePositions(walk)).toEqual(expect.arrayContaining(places))
-    expect(places[0]).toBeGreaterThan(walk.steps.length / 4)
-    expect(places.at(-1)).toBeLessThan(walk.steps.length - 1)
+test('a walk has two rebuilds and three more faults, between its transactions, and writes during each recovery', () => {
+  const walk = LIST.drawLonger?.(0, 0) as Plan
+  const later = Array(3).fill('kill follower,start-recovery')
+  expect(listFaults(walk).join()).toBe(
+    ['rebuild follower,fill-log,rebuild follower,start-recovery', ...later, 'use-recovered'].join(),
+  )
+  const places = walk.steps.flatMap((step, at) => (step.kind === 'fault' ? at : []))
+  expect(listIdlePositions(walk)).toEqual(expect.arrayContaining(places))
+  for (const [at, place] of [0, ...places.slice(1)].entries()) {
+    const steps = walk.steps.slice(place, places[at === 0 ? 0 : at + 1])
+    expect(listSql({ ...walk, steps }).join()).toMatch(/INSERT|UPDATE|DELETE/)
   }
 })
 
@@ -136,16 +139,16 @@ function openAgenda(durationMs: number): { agenda: Agenda; shares: TimeShares } 
   return { agenda: new Agenda(options, shares), shares }
 }
 
-test('a series and a walk go first, and the series ends after half of the run only while basics wait', () => {
+test('a walk and a series go first, and the series ends after two fifths of the run only while basics wait', () => {
   const { agenda } = openAgenda(180_000)
-  expect(agenda.take(() => 1)?.id.workload).toBe('failover')
-  expect([80_000, 100_000].map((ms) => agenda.endsSeries(ms))).toEqual([false, true])
   expect(agenda.take(() => 1)).toMatchObject({ isWalk: true })
+  expect(agenda.take(() => 1)?.id.workload).toBe('failover')
+  expect([70_000, 75_000].map((ms) => agenda.endsSeries(ms))).toEqual([false, true])
   expect(LIST.basics.map(() => agenda.take(() => 1)?.id.index)).toEqual([...LIST.basics.keys()])
   expect(agenda.endsSeries(100_000)).toBe(false)
 })
 
-test('failover gets a third of a timed run, and the walks get a quarter', () => {
+test('failover gets a third of a timed run, and the walks get half', () => {
   const { agenda, shares } = openAgenda(600_000)
   const tracks = Array.from({ length: 600 }, () => {
     const track = agenda.findTrack(agenda.take(() => 1) as ScheduledCase)
@@ -153,5 +156,14 @@ test('failover gets a third of a timed run, and the walks get a quarter', () => 
     return track
   })
   expect(tracks.filter((one) => one === 'faults').length / 600).toBeCloseTo(1 / 3)
-  expect(tracks.filter((one) => one === 'walk').length / 600).toBeCloseTo(1 / 4)
+  expect(tracks.filter((one) => one === 'walk').length / 600).toBeCloseTo(1 / 2)
+})
+
+test('with faults, a walk that is behind its share goes before the basics', () => {
+  const { agenda, shares } = openAgenda(180_000)
+  while (agenda.isOpening) agenda.take(() => 1)
+  shares.charge('faults', 40_000)
+  expect(agenda.take(() => 1)).toMatchObject({ isWalk: true })
+  shares.charge('walk', 40_000)
+  expect(agenda.take(() => 1)).toMatchObject({ isBasic: true })
 })

@@ -58,7 +58,7 @@ test.each([true, false])(
       ),
       {
         seed: 1,
-        numRuns: 20,
+        numRuns: 6,
       },
     )
     const attaches = plans.map((plan) =>

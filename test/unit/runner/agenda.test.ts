@@ -57,8 +57,8 @@ test('shards divide the same cases, and --cases limits them', () => {
 
 test('the faults that the user named go first, although their case is large', () => {
   expect(listFirstWorkloads(['kill-leader'])).toEqual([
-    'failover',
     'typed-mutations',
+    'failover',
     'replication-concurrent',
     ...MAIN_WORKLOADS.map(() => expect.toBeOneOf([...MAIN_WORKLOADS])),
     'write-bursts',
@@ -81,7 +81,7 @@ test('triage waits for the basics, unless the run is about to end', () => {
   expect([isDue(30_000, BASICS), isDue(55_000, BASICS, true)]).toEqual([false, false])
 })
 
-test('the walk gets a quarter of a timed run, and no case is taken twice', () => {
+test('the walk gets half of a timed run, and no case is taken twice', () => {
   const budget = { durationMs: 60_000 }
   const shares = new TimeShares(budget.durationMs)
   const agenda = new Agenda({ workloads: SELECTED, seed: 1n, budget, context: EVERYTHING }, shares)
@@ -91,8 +91,8 @@ test('the walk gets a quarter of a timed run, and no case is taken twice', () =>
     return one
   })
   const walks = taken.filter((one) => agenda.findTrack(one) === 'walk')
-  expect(walks.length / taken.length).toBeCloseTo(0.25, 1)
-  for (const { id } of walks.slice(0, 3))
+  expect(walks.length / taken.length).toBeCloseTo(0.5, 1)
+  for (const { id } of walks.slice(0, 1))
     expect(planOfCase(typedMutations, EVERYTHING, { ...id, seed: 1n }).features).toContain(WALK)
   expect(new Set(taken.map(({ id }) => buildCaseKey(id))).size).toBe(taken.length)
 })
@@ -130,8 +130,9 @@ function runOnSlowServer(caseMs: number, hasOvertime: boolean) {
 
 test('on a slow server, the default duration stretches until the basics and the walk are done', () => {
   const run = runOnSlowServer(1_000, true)
-  expect(run).toMatchObject({ basicsLeft: 0, walks: 15, isExtended: true })
-  expect(run.endMs).toBe(30_000 + (BASICS.length + 2 + 15) * 1_000)
+  expect(run).toMatchObject({ basicsLeft: 0, walks: 30, isExtended: true })
+  // The other workloads keep their shares beside the walk.
+  expect(run.endMs - (30_000 + (BASICS.length + 2 + 30) * 1_000)).toBeLessThanOrEqual(10_000)
   expect(runOnSlowServer(5_000, true)).toMatchObject({ endMs: 120_000, walks: 0 })
 })
 

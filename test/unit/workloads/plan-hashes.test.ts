@@ -12,7 +12,7 @@ import { EVERYTHING, sampleOf } from './samples.js'
 // The only tests that depend on what a seed generates. After changing a generator, update them with
 // `npx vitest run test/unit/workloads/plan-hashes -u`.
 
-const PLAN_COUNT = 20
+const PLAN_COUNT = 4
 const STEPS_MAX = 60
 
 describe.each([

@@ -8,7 +8,7 @@ export function countParameters(plan: Plan): number {
 }
 
 /** The most UPDATE statements in one query string. */
-export function countBatched(plan: Plan): number {
+function countBatched(plan: Plan): number {
   return Math.max(0, ...listSql(plan).map((sql) => sql.split('; UPDATE ').length))
 }
 

@@ -35,7 +35,7 @@ export const STATEMENT_KINDS: Readonly<Record<string, readonly string[]>> = {
       'RESET',
     ],
   ],
-  'large-writes': [...WRITES, 'CREATE TABLE', 'SELECT', 'COPY'],
+  'large-writes': [...WRITES, 'CREATE TABLE', 'COPY'],
   replication: [
     ...[...WRITES, ...TRANSACTIONS, 'SELECT', 'MERGE', 'TRUNCATE', 'COPY', 'ALTER TABLE'],
     ...['CREATE TABLE', 'PREPARE', 'EXECUTE', 'EXPLAIN', 'SET', 'RESET'],

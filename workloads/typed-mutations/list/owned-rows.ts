@@ -4,7 +4,7 @@ import type { Shape } from './shapes.js'
 import { integer, text } from './writes.js'
 
 /** Texts that go wrong if a server pastes them into SQL, or searches the SQL for words. */
-export const TEXTS = ["it's; -- É🦆 ", 'a\\n"b" ?', 'now()', 'NULL', 'COMMIT']
+const TEXTS = ["it's; -- É🦆 ", 'a\\n"b" ?', 'now()', 'NULL', 'COMMIT']
 
 /**
  * Follows the rows of one combination, so that each write matches a row. The combination starts with

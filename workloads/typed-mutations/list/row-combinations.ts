@@ -11,7 +11,7 @@ import { OwnedRows } from './owned-rows.js'
 import { ROW_WRITES, type RowWrite } from './row-writes.js'
 import { COMMON_SHAPES, listFilledColumns, printRows, SHAPES, type Shape } from './shapes.js'
 
-export const ALL_CONTEXTS = [...CONTEXTS, ...ROW_CONTEXTS]
+const ALL_CONTEXTS = [...CONTEXTS, ...ROW_CONTEXTS]
 
 /** The basics have each common write on every shape and in every common context. */
 export function listRowWrites(): Family {

@@ -1,6 +1,6 @@
 import { pickAny, pickSome, shuffle } from '../../swarm.js'
 import { drawExpression, drawPresent, typed } from '../pools/expressions.js'
-import { isExact } from '../pools/types.js'
+import { isExact, isInteger } from '../pools/types.js'
 import {
   type Column,
   hasSequence,
@@ -107,6 +107,10 @@ export function drawSet(scene: Scene, scope: readonly Column[]): Part {
   const settable = listStored(table).filter((one) => setsKeys || !isInKey(table, one))
   const columns = pickSome(dice, settable, dice.pick([1, 2, 2, 8]))
   const values = columns.map((column) => {
+    // Unlike most assignments, a counter shows a write that is applied twice.
+    const own = scope.find(({ name }) => name === column.name || name === `x.${column.name}`)
+    if (own && !column.allowed && isInteger(column.type) && dice.chance(1, 3))
+      return `${own.name} + ${1 + dice.below(2)}`
     if (column.allowed || dice.chance(1, 2)) return drawCell(scene, column)
     const isDefault = dice.chance(1, 6) && !hasSequence(table) && !language.isLake
     return isDefault ? 'DEFAULT' : drawExpression(scene, column.type, scope)

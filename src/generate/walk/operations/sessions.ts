@@ -104,14 +104,17 @@ function executeAgain({ objects, dice, session, send, episode }: Turn): void {
     objects.filter(({ kind }) => kind === `PREPARED ${session}`),
   )
   if (!prepared) return
-  // In a failed transaction, only DuckDB accepts DEALLOCATE. A prepared EXECUTE after it crashes DuckDB 1.5.6.
+  // In a failed transaction, only DuckDB accepts DEALLOCATE.
   if (episode.open.has(session) || dice.chance(2, 3))
     send(
       prepared.call?.(() => undefined),
       OPTIONAL,
     )
-  else if (send(`DEALLOCATE ${prepared.name}`, OPTIONAL))
+  else if (send(`DEALLOCATE ${prepared.name}`, OPTIONAL)) {
     episode.objects = objects.filter((one) => one !== prepared)
+    // The same text could reuse the protocol's prepared statement, which then crashes DuckDB 1.5.6.
+    send(`EXECUTE ${prepared.name}(0 + 0)`, { mayFail: true })
+  }
 }
 
 /** Sends the session's last write again, or an earlier one, whose table may have changed since. */

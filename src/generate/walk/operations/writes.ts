@@ -162,8 +162,8 @@ function drawUpsert(scene: Scene): DrawnWrite | undefined {
     ])
   const scope = ['excluded', 'x'].flatMap((alias) => qualify(alias, listStored(table)))
   const set = dice.chance(3, 4) && drawSet(scene, scope)
-  const target =
-    (language.isShared || table.keys.length > 1 || dice.chance(3, 4)) && q`(${shuffle(dice, key)})`
+  const needsTarget = set && (language.isShared || table.keys.length > 1)
+  const target = (needsTarget || dice.chance(1, 2)) && q`(${shuffle(dice, key)})`
   if (!set)
     return finish(scene, ['INSERT INTO', table.name, values, 'ON CONFLICT', target, 'DO NOTHING'])
   const filter = dice.chance(1, 4) && q`WHERE ${drawCondition(scene, scope)}`
@@ -227,6 +227,10 @@ function placeSource(scene: Scene, { query }: Source): readonly [Part, Part] {
     : [undefined, q`(${query}) AS s`]
 }
 
+function drawJoin(scene: Scene, { on, columns }: Source): Part {
+  return words(on, scene.dice.chance(1, 2) && q`AND ${drawCondition(scene, columns)}`)
+}
+
 function drawUpdateFrom(scene: Scene): DrawnWrite | undefined {
   const source = drawSource(scene)
   const set = source && drawSet(scene, source.columns)
@@ -234,7 +238,15 @@ function drawUpdateFrom(scene: Scene): DrawnWrite | undefined {
   const [cte, relation] = placeSource(scene, source)
   return finish(
     scene,
-    [cte, `UPDATE ${scene.table.name} AS x`, set, 'FROM', relation, 'WHERE', source.on],
+    [
+      cte,
+      `UPDATE ${scene.table.name} AS x`,
+      set,
+      'FROM',
+      relation,
+      'WHERE',
+      drawJoin(scene, source),
+    ],
     'x',
   )
 }
@@ -245,7 +257,7 @@ function drawDeleteUsing(scene: Scene): DrawnWrite | undefined {
   const [cte, relation] = placeSource(scene, source)
   return finish(
     scene,
-    [cte, `DELETE FROM ${scene.table.name} AS x USING`, relation, 'WHERE', source.on],
+    [cte, `DELETE FROM ${scene.table.name} AS x USING`, relation, 'WHERE', drawJoin(scene, source)],
     'x',
   )
 }

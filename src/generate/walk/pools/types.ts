@@ -30,8 +30,6 @@ const SPELLINGS: Readonly<Record<string, readonly string[]>> = {
 }
 
 export const isInteger = (type: string): boolean => /^(?:\w*INT|U?INTEGER)$/.test(type)
-export const isNumber = (type: string): boolean =>
-  isInteger(type) || /^(?:DECIMAL\([\d,]+\)|FLOAT|DOUBLE|BIGNUM)$/.test(type)
 
 /** Whether different texts are different values. The text of a time with a zone depends on the session. */
 export function isExact(type: string): boolean {

@@ -1,7 +1,7 @@
-import { listCombinations, type Plan, statementsOf, WALK } from '../../../../core/plan.js'
+import { listCombinations, type Plan, statementsOf } from '../../../../core/plan.js'
 import { shortHash } from '../../../../core/short-hash.js'
 import type { Workload, WorkloadContext } from '../../../../core/workload.js'
-import { getCaseList } from '../../../../generate/combinations/sequence.js'
+import { getCaseList, isWalkTurn } from '../../../../generate/combinations/sequence.js'
 import { planOfCase } from '../../../../generate/sample.js'
 import { SMOKE_CHECK_WORKLOAD } from '../../../../report/case-tables.js'
 import { CLUSTER_WORKLOADS, MAIN_WORKLOADS } from '../../../../runner/tracks.js'
@@ -47,10 +47,13 @@ export function generateCases(
   { seed, context, count }: GenerationOptions,
 ): SuiteCase[] {
   const generate = (from: number, length: number): SuiteCase[] =>
-    Array.from({ length }, (_, at) => {
-      const id = { workload: workload.name, seed: seed.toString(), index: from + at }
-      return nameCase(planOfCase(workload, context, { seed, index: id.index }), id)
-    })
+    Array.from({ length }, (_, at) => from + at)
+      // Without a count, the suite's walks are among its fixed cases.
+      .filter((index) => count !== undefined || !isWalkTurn(workload, context, index))
+      .map((index) => {
+        const id = { workload: workload.name, seed: seed.toString(), index }
+        return nameCase(planOfCase(workload, context, { seed, index }), id)
+      })
   const basics = generate(
     0,
     Math.min(getCaseList(workload, context).basics.length, count ?? Infinity),
@@ -64,10 +67,7 @@ export function generateCases(
   const candidates = generate(from, wanted * CANDIDATES_PER_CASE)
   if (count !== undefined) return [...basics, ...selectByFeatures(candidates, wanted, NO_BUDGET)]
   const listed = candidates.filter(({ plan }) => listCombinations(plan).size > 0)
-  // The suite's walks are among its fixed cases.
-  const random = candidates.filter(
-    (one) => !listed.includes(one) && !one.plan.features.includes(WALK),
-  )
+  const random = candidates.filter((one) => !listed.includes(one))
   const budget = getBudget(workload)
   const fitting = random.filter((one) => countStatements(one) <= budget.max)
   return [

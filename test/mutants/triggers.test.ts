@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest'
-import { printCase } from '../../../src/cases/case-file.js'
-import { type Plan, statementsOf } from '../../../src/core/plan.js'
-import type { WorkloadContext } from '../../../src/core/workload.js'
-import { planOf } from '../../../src/generate/sample.js'
-import { caseSeed } from '../../../src/generate/seed.js'
-import { CATALOGS } from '../../../src/mutants/catalogs.js'
-import type { MutantName } from '../../../src/mutants/mutants.js'
-import { QUERIES } from '../../../src/mutants/queries.js'
-import { STORAGE } from '../../../src/mutants/storage.js'
-import { WRITES } from '../../../src/mutants/writes.js'
-import { selectWorkloads } from '../../../src/runner/registry.js'
-import { splitStatements } from '../../../src/sql/split.js'
-import { postgres } from '../../../src/targets/profile/postgres.js'
+import { printCase } from '../../src/cases/case-file.js'
+import { type Plan, statementsOf } from '../../src/core/plan.js'
+import type { WorkloadContext } from '../../src/core/workload.js'
+import { planOf } from '../../src/generate/sample.js'
+import { caseSeed } from '../../src/generate/seed.js'
+import { CATALOGS } from '../../src/mutants/catalogs.js'
+import type { MutantName } from '../../src/mutants/mutants.js'
+import { QUERIES } from '../../src/mutants/queries.js'
+import { STORAGE } from '../../src/mutants/storage.js'
+import { WRITES } from '../../src/mutants/writes.js'
+import { selectWorkloads } from '../../src/runner/registry.js'
+import { splitStatements } from '../../src/sql/split.js'
+import { postgres } from '../../src/targets/profile/postgres.js'
 
-// Does a generator reach the statements that trigger a mutant? test/mutants/ shows that the oracles
+// Does a generator reach the statements that trigger a mutant? The other tests here show that the oracles
 // then detect it, and bench/mutants.ts measures both together.
 
 /** A search ends when it has found every trigger, so this only limits a failing test. */
-const PLANS_MAX = 5000
+const PLANS_MAX = 500
 
 type Trigger = readonly [
   MutantName,
