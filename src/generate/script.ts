@@ -2,8 +2,7 @@ import { assert } from '../core/errors.js'
 import type { Plan, SessionSpec, Step } from '../core/plan.js'
 import { type Statement, statement } from '../core/statement.js'
 
-/** The known state of a session's transaction. `unsure`: a conflict may have ended it. */
-export type TransactionState = 'idle' | 'open' | 'aborted' | 'unsure'
+type TransactionState = 'idle' | 'open'
 
 /** A plan that is being written. */
 export interface Script {
@@ -39,7 +38,7 @@ export function finish(script: Script, session: string, how: 'COMMIT' | 'ROLLBAC
   script.transactions.set(session, 'idle')
 }
 
-export function transactionOf(script: Script, session: string): TransactionState {
+function transactionOf(script: Script, session: string): TransactionState {
   return script.transactions.get(session) ?? 'idle'
 }
 

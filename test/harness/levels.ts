@@ -212,6 +212,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/postgres/standbys.test.ts',
   'test/postgres/tenants.test.ts',
   'test/quack/quack.test.ts',
+  'test/unit/generate/fault-list.test.ts',
   'test/unit/workloads/ducklake-metadata/plans.test.ts',
   'test/unit/workloads/limited-servers.test.ts',
   'test/unit/workloads/plans.test.ts',

@@ -1,4 +1,4 @@
-import { type Plan, statementsOf } from '../../core/plan.js'
+import type { Plan } from '../../core/plan.js'
 import type { WorkloadContext } from '../../core/workload.js'
 import type { Combination } from '../combinations/combination.js'
 import { buildListedPlan } from '../combinations/listed-plan.js'
@@ -104,9 +104,10 @@ function chooseUncovered(covered: Set<string>, dice: Dice): Chooser {
 
 /** Lists the pairs of variations, and of a variation and a class, that a plan has. */
 export function listCoveredPairs(plan: Plan): readonly string[] {
-  return statementsOf(plan).flatMap((sent, at) => {
+  return plan.steps.flatMap((step, at) => {
+    if (step.kind !== 'statement') return []
     const [kind = '', ...values] = listTraits(plan, at)
-    const { names = [], omitted } = sent.varied ?? {}
+    const { names = [], omitted } = step.statement.varied ?? {}
     const withClass = values.map((name) => {
       if (AXES.get(name) !== 'sequence') return namePair(name, kind)
       const own = omitted === undefined ? kind : classifyStatement(omitted)

@@ -75,6 +75,7 @@ test('a type gets the texts of the pool that DuckDB accepts for it, as DuckDB pr
 test.each([
   'VARCHAR[][]',
   'BLOB[2]',
+  'JSON[]',
   `STRUCT("it's" VARCHAR, "a""b" INTERVAL[])`,
   "MAP(INTEGER, ENUM('', 'a\\b'))",
 ])('DuckDB accepts nearly every value of %s', async (type) => {

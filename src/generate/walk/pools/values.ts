@@ -170,6 +170,8 @@ export class Values {
       Array.from({ length }, drawOne).join(', ')
     switch (type.id) {
       case 'LIST':
+        // DuckDB reads a list of JSON values as JSON.
+        if (type.child.name === 'JSON') return `[${repeat(() => this.draw('JSON').text ?? 'null')}]`
         return `[${repeat(() => drawPart(type.child))}]`
       case 'ARRAY':
         return `[${repeat(() => drawPart(type.child), type.size)}]`
