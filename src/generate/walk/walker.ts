@@ -183,6 +183,8 @@ export class Walker implements Disposable {
   }
 
   private recordWrite(session: string): void {
+    if ([...this.episode.open].some(([other, { hasWritten }]) => other !== session && hasWritten))
+      reach(this.episode, 'concurrent-writers')
     for (const [other, transaction] of this.episode.open)
       if (other === session) transaction.hasWritten = true
       else transaction.isOutdated = true

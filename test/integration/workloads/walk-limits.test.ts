@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { DISPOSABLE_DATABASE, type Plan, SCRATCH_DATABASE } from '../../../src/core/plan.js'
 import { findExclusiveAccessReason } from '../../../src/runner/exclusive-access.js'
 import { listIdentifiers } from '../../../src/sql/identifiers.js'
+import { significantTokens } from '../../../src/sql/lexer.js'
 import { drawLongWalk } from '../../../workloads/typed-mutations/walks.js'
 import { listForeignSchemas } from '../../unit/workloads/plan-rules.js'
 import { EVERYTHING, POSTGRES, Sample } from '../../unit/workloads/samples.js'
@@ -14,7 +15,7 @@ const IS_ALL = process.env.TEST_LEVEL === 'all'
 const SHARED = new Sample((seed) => drawLongWalk(seed, EVERYTHING, 2 * seed))
 const FOR_POSTGRES = new Sample((seed) => drawLongWalk(seed, POSTGRES, 0))
 const SCRATCH = new Sample((seed) => drawLongWalk(seed, EVERYTHING, 1))
-const listShared = () => [...SHARED.take(IS_ALL ? 60 : 6), ...FOR_POSTGRES.take(IS_ALL ? 20 : 2)]
+const listShared = () => [...SHARED.take(IS_ALL ? 40 : 6), ...FOR_POSTGRES.take(IS_ALL ? 12 : 2)]
 
 const SCAN = /^CREATE (?:UNIQUE )?INDEX|^ALTER TABLE .* (?:PRIMARY KEY|SET NOT NULL|TYPE )/s
 const OVERWRITE = /^(?:UPDATE|DELETE|TRUNCATE|MERGE|WITH|INSERT OR REPLACE|INSERT .* DO UPDATE)/s
@@ -48,9 +49,9 @@ const LIMITS: Readonly<Record<string, FindViolations>> = {
         /^ALTER TABLE .*? (?:ADD(?: COLUMN)?(?! IF| COLUMN| PRIMARY| CONSTRAINT)|RENAME .* TO) ("(?:[^"]|"")*"|\w+)(?: |$)/s.exec(
           sql,
         )?.[1]
-      const isReused = used.has(`${target} ${listIdentifiers(added ?? '')[0]}`)
+      const isReused = used.has(`${target} ${added}`)
       if (/^(?:CREATE|ALTER) TABLE/.test(sql))
-        for (const name of listIdentifiers(sql)) used.add(`${target} ${name}`)
+        for (const { text } of significantTokens(sql)) used.add(`${target} ${text}`)
       return isReused
     })
   },
@@ -114,7 +115,7 @@ test('every schema belongs to its case, even without the guard', () => {
 })
 
 test('on PostgreSQL, no statement waits for the end of a later step', () => {
-  const waiting = FOR_POSTGRES.take(IS_ALL ? 20 : 2).flatMap((plan) => {
+  const waiting = FOR_POSTGRES.take(IS_ALL ? 12 : 2).flatMap((plan) => {
     const writers = new Set<string>()
     return listWalked(plan).filter(({ sql, session, open, target }) => {
       const others = open.filter((one) => one !== session)

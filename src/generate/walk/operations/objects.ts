@@ -35,7 +35,7 @@ export const OBJECT_OPERATIONS: readonly Operation[] = [
   USE_OBJECT,
   { name: 'schema', kind: 'ddl', weight: 2, run: whenAlone(createSchema) },
   { name: 'drop-object', kind: 'ddl', weight: 3, run: whenAlone(dropObject) },
-  { name: 'rename-object', kind: 'ddl', weight: 1, run: renameView },
+  { name: 'rename-object', kind: 'ddl', weight: 3, run: renameView },
   defineStatement('sequence-owner', drawOwner, { needs: ['plain'] }),
   {
     name: 'trigger',
