@@ -73,7 +73,7 @@ export interface CaseList {
   /** Builds the cases that every suite has besides the basics. A run gets their combinations from `listRest`. */
   readonly listInventory?: () => readonly Plan[]
   /**
-   * Draws a walk: hundreds of statements on a few long-lived tables. `number` counts the walks of a run.
+   * Draws a walk: a long case on a few long-lived tables. `number` counts the walks of a run.
    * The groups of `faults` go between its statements, at even distances.
    */
   readonly drawLonger?: (

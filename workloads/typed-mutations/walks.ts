@@ -16,9 +16,9 @@ import { COPY_IN } from './copies.js'
 import { WAITING_WRITER } from './waiting-writers.js'
 
 /** The next walk starts with new tables, so a difference spoils at most this many statements. */
-const LONG_STEPS = 240
+const LONG_STEPS = 170
 
-const STEPS_PER_FAULT = 20
+const STEPS_PER_FAULT = 26
 
 /** These make the integrity oracles send their queries, which take too long for a long walk. */
 export const CHECK_FEATURES: readonly string[] = ['integrity-checks', CHECKED_WRITES]

@@ -69,13 +69,13 @@ export interface Pools {
 
 export interface PoolOptions {
   readonly names?: Names
-  /** Decides once for each trait whether the episode has it. By default, it has about half of them. */
+  /** Decides once for each trait whether the episode has it. By default, it has two thirds of them. */
   readonly hasTrait?: (trait: string) => boolean
   readonly onTrait?: (trait: string) => void
 }
 
 export function createPools(language: Language, dice: Dice, options: PoolOptions = {}): Pools {
-  const { names = new Names(language, dice, false), hasTrait = () => dice.chance(1, 2) } = options
+  const { names = new Names(language, dice, false), hasTrait = () => dice.chance(2, 3) } = options
   const values = new Values(language, dice)
   const traits = new Map<string, boolean>()
   const uses = (trait: string, oneIn = 3): boolean => {

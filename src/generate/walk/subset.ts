@@ -17,13 +17,13 @@ export interface Family {
 }
 
 export const FAMILIES = {
-  writes: { operations: WRITES.map(toOperation), weight: 24 },
+  writes: { operations: WRITES.map(toOperation), weight: 20 },
   alters: { operations: ALTERS, weight: 10 },
-  tables: { operations: TABLE_OPERATIONS, weight: 3 },
+  tables: { operations: TABLE_OPERATIONS, weight: 5 },
   objects: { operations: OBJECT_OPERATIONS, weight: 3 },
-  sessions: { operations: SESSION_OPERATIONS, weight: 2 },
+  sessions: { operations: SESSION_OPERATIONS, weight: 3 },
   reads: { operations: READS, weight: 2 },
-  databases: { operations: DATABASE_OPERATIONS, weight: 2 },
+  databases: { operations: DATABASE_OPERATIONS, weight: 4 },
 } as const satisfies Readonly<Record<string, Family>>
 
 /** Every episode has these, if it has their family. */
@@ -42,7 +42,7 @@ const USUAL: readonly string[] = [
  */
 export function drawSubset(families: readonly Family[], walker: Walker): readonly Family[] {
   const { dice } = walker.pools
-  const percent = dice.pick([30, 60, 100])
+  const percent = dice.pick([40, 70, 100])
   return families
     .map(({ operations, weight, isFixed }, at) => {
       const available = operations.filter((one) => walker.isAvailable(one))

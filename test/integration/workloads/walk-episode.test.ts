@@ -79,9 +79,9 @@ test('with any seed, the first walks of a run are of every kind', () => {
   expect(WALKS.take(3).map(describeKind)).toEqual([false, true, 'nodes'])
 })
 
-test('a walk has hundreds of statements in several sessions, and a case file keeps it', () => {
+test('a walk has 150 statements in several sessions, and a case file keeps it', () => {
   for (const plan of WALKS.take(3)) {
-    expect(listKinds(plan).length).toBeGreaterThanOrEqual(200)
+    expect(listKinds(plan).length).toBeGreaterThanOrEqual(150)
     expect(listKinds(plan)).toEqual(
       expect.arrayContaining(['INSERT', 'UPDATE', 'DELETE', 'SELECT']),
     )

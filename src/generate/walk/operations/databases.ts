@@ -6,6 +6,7 @@ import { pickAny } from '../../swarm.js'
 import type { Operation, Turn } from '../operation.js'
 import type { KnownObject, Pools } from '../scene.js'
 import { words } from '../sql.js'
+import { CREATE_SCHEMA } from './objects.js'
 
 /** The catalog views that list databases: the column with the name, and the source. */
 const CATALOGS = [
@@ -27,6 +28,7 @@ export const ATTACH: Operation = {
 
 export const DATABASE_OPERATIONS: readonly Operation[] = [
   ATTACH,
+  CREATE_SCHEMA,
   { name: 'detach', kind: 'ddl', weight: 3, needs: NEEDS, run: detach },
   { name: 'use', kind: 'read', weight: 4, needs: NEEDS, run: use },
   { name: 'use-home', kind: 'read', weight: 2, needs: NEEDS, run: useHome },

@@ -30,10 +30,17 @@ const USE_OBJECT: Operation = {
   run: (turn) => useObject(turn, pickObject(turn)),
 }
 
+export const CREATE_SCHEMA: Operation = {
+  name: 'schema',
+  kind: 'ddl',
+  weight: 3,
+  run: whenAlone(createSchema),
+}
+
 export const OBJECT_OPERATIONS: readonly Operation[] = [
   ...CREATE_OBJECTS,
   USE_OBJECT,
-  { name: 'schema', kind: 'ddl', weight: 2, run: whenAlone(createSchema) },
+  CREATE_SCHEMA,
   { name: 'drop-object', kind: 'ddl', weight: 3, run: whenAlone(dropObject) },
   { name: 'rename-object', kind: 'ddl', weight: 3, run: renameView },
   defineStatement('sequence-owner', drawOwner, { needs: ['plain'] }),

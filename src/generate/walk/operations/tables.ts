@@ -48,7 +48,7 @@ export const TABLE_OPERATIONS: readonly Operation[] = [
 
 function drawCreate(turn: Turn, drawBody: (prefix: string) => Part): Part {
   const { dice, language, names } = turn
-  const isTemporary = !language.isLake && turn.tables.length > 0 && turn.uses('temporary-table', 5)
+  const isTemporary = !language.isLake && turn.tables.length > 0 && turn.uses('temporary-table', 4)
   const prefix = isTemporary ? '' : turn.drawPrefix()
   const head = ['CREATE', isTemporary && 'TEMP', 'TABLE', dice.chance(1, 8) && 'IF NOT EXISTS']
   return words(...head, `${prefix}${names.drawNew()}`, drawBody(prefix))

@@ -89,7 +89,7 @@ export class Names {
     this.groups = isShared
       ? groups.flatMap((one) => (one === SHADOWING ? [] : [one === LONG ? one.slice(0, 1) : one]))
       : groups
-    this.unusualPercent = isLake ? 0 : dice.pick([0, 10, 25, 60])
+    this.unusualPercent = isLake ? 0 : dice.pick([5, 25, 50, 75])
   }
 
   /** A name for a new object or column. Outside a private database, the episode has never had it. */
