@@ -49,7 +49,7 @@ ducklake-client add-column alter-default alter-struct-field alter-type attach at
 attach-storm aggregate attach attach-file attach-read-only checkpoint commit copy-database
   create-table create-table-as delete delete-using described-table detach drop-index drop-table
   filter generated-query index insert insert-select key-update list-databases merge null-order
-  overlapping-transactions parquet-round-trip read reconnect reopen rollback storage truncate update
+  overlapping-transactions parquet-round-trip read reconnect reopen rollback schema search-path storage truncate update
   update-from upsert use use-home wal-replay write-many
 typed-mutations add-column add-primary-key aggregate alter-default alter-struct-field alter-type
   attach attach-file attach-read-only batch check checked-writes checkpoint comment commit
@@ -61,7 +61,7 @@ typed-mutations add-column add-primary-key aggregate alter-default alter-struct-
   insert-select integrity-checks key-update list-databases literal-without-cast macro many-columns
   merge merge-by-source merge-shorthand named-constraint not-null null-order
   overlapping-transactions parameter parquet-round-trip prepare-in-sql read reconnect rename-column
-  rename-object rename-table reopen repeated-write returning rollback schema scratch-database
+  rename-object rename-table reopen repeated-write returning rollback schema scratch-database search-path
   sequence sequence-owner session-setting session-variable set-not-null storage table-macro
   table-replaced temporary-object temporary-table truncate type-array type-bigint type-bignum
   type-bit type-blob type-boolean type-date type-decimal type-double type-enum type-float

@@ -6,7 +6,7 @@ const SMOKE_SHARE = 1 / 3
 /** The shares in the testing time. `faults` has cases only with `--faults`. */
 const SHARES = { walk: 1 / 2, faults: 1 / 3 } as const
 /** The other tracks divide what is left by these weights. */
-const WEIGHTS = { main: 11, cluster: 3, other: 2 } as const
+const WEIGHTS = { main: 2, cluster: 1, other: 1 } as const
 
 const TRIAGE_SHARE = 0.25
 /** Wrong data is of little use until its write is known, so its triage may take this share. */

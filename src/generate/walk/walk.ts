@@ -234,7 +234,7 @@ class Walk {
   }
 
   private endTransaction(session: string): void {
-    const how = this.dice.chance(4, 5) ? 'COMMIT' : 'ROLLBACK'
+    const how = this.dice.chance(7, 10) ? 'COMMIT' : 'ROLLBACK'
     const wrote = this.episode.open.get(session)?.hasWritten
     if (this.episode.send(session, statement(how))) reach(this.episode, how.toLowerCase())
     if (wrote) for (const other of this.episode.open.values()) other.isOutdated = true

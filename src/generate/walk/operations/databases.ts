@@ -2,7 +2,7 @@ import { statement } from '../../../core/statement.js'
 import { ANY_ORDER, ONE_ROW } from '../../comparisons.js'
 import { reach } from '../../plan-state.js'
 import { drawStorageSteps, STORAGE_SESSION, VOLATILE_ROWS } from '../../storage/storage-steps.js'
-import { pickAny } from '../../swarm.js'
+import { pickAny, shuffle } from '../../swarm.js'
 import type { Operation, Turn } from '../operation.js'
 import type { KnownObject, Pools } from '../scene.js'
 import { words } from '../sql.js'
@@ -31,6 +31,7 @@ export const DATABASE_OPERATIONS: readonly Operation[] = [
   CREATE_SCHEMA,
   { name: 'detach', kind: 'ddl', weight: 3, needs: NEEDS, run: detach },
   { name: 'use', kind: 'read', weight: 4, needs: NEEDS, run: use },
+  { name: 'search-path', kind: 'ddl', weight: 4, needs: NEEDS, run: useSchemas },
   { name: 'use-home', kind: 'read', weight: 2, needs: NEEDS, run: useHome },
   { name: 'copy-database', kind: 'ddl', weight: 1, needs: NEEDS, run: copyDatabase },
   { name: 'list-databases', kind: 'read', weight: 2, needs: NEEDS, run: listDatabases },
@@ -88,20 +89,21 @@ function detach(turn: Turn): void {
 }
 
 function use(turn: Turn): void {
-  const { dice, objects, send } = turn
-  const schema =
-    dice.chance(1, 2) &&
-    pickAny(
-      dice,
-      objects.filter(({ kind }) => kind === 'SCHEMA'),
-    )
-  const { name } = schema || pickDatabase(turn)
-  const path = [
-    schema ? name : `${name}.main`,
-    ...(dice.chance(1, 2) && !name.includes('db:') ? ['${schema}'] : []),
-  ].join()
-  if (send(dice.chance(2, 3) ? `USE ${name}` : `SET search_path = '${path}'`) && !schema)
-    send(`SELECT current_database() = '${name}' AS is_default`, { compare: ONE_ROW })
+  const { name } = pickDatabase(turn)
+  if (turn.send(turn.dice.chance(2, 3) ? `USE ${name}` : `SET search_path = '${name}.main'`))
+    turn.send(`SELECT current_database() = '${name}' AS is_default`, { compare: ONE_ROW })
+}
+
+/** Moves a session to a schema, or to a path of several. */
+function useSchemas(turn: Turn): void {
+  const { dice, episode, send } = turn
+  const listSchemas = (): readonly string[] =>
+    episode.objects
+      .filter(({ kind, name }) => kind === 'SCHEMA' && !name.includes('db:'))
+      .map(({ name }) => name)
+  if (listSchemas().length === 0) CREATE_SCHEMA.run(turn)
+  const path = shuffle(dice, [...listSchemas(), '${schema}']).slice(0, dice.pick([1, 2, 3]))
+  send(path.length === 1 && dice.chance(1, 2) ? `USE ${path}` : `SET search_path = '${path}'`)
 }
 
 /** USE alone looks for the schema in the current default database, so the search path is reset first. */

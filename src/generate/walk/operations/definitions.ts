@@ -48,7 +48,7 @@ export function drawTableElements(turn: Turn, prefix: string): Part {
   const { dice, language, uses } = turn
   const count = uses('many-columns', 25)
     ? dice.pick(WIDE_COUNTS)
-    : dice.pick([1, 2, 3, 3, 4, 4, 5, 6, 8])
+    : dice.pick([1, 2, 2, 3, 3, 4, 5, 6, 8])
   const columns = turn.names
     .drawParts(count)
     .map((name) => ({ name, ...drawColumnType(turn), texts: () => [] }))

@@ -103,8 +103,9 @@ export function drawColumns({ table, dice }: Scene, isOrdered = true): readonly 
 export function drawSet(scene: Scene, scope: readonly Column[]): Part {
   const { table, dice, language } = scene
   // PostgreSQL checks keys after each row, and DuckDB after each vector.
-  const setsKeys = !language.isShared && dice.chance(1, 5)
-  const settable = listStored(table).filter((one) => setsKeys || !isInKey(table, one))
+  const others = listStored(table).filter((one) => !isInKey(table, one))
+  const setsKeys = !language.isShared && (others.length === 0 || dice.chance(1, 5))
+  const settable = setsKeys ? listStored(table) : others
   const columns = pickSome(dice, settable, dice.pick([1, 2, 2, 8]))
   const values = columns.map((column) => {
     // Unlike most assignments, a counter shows a write that is applied twice.
