@@ -62,7 +62,7 @@ typed-mutations add-column add-primary-key aggregate alter-default alter-struct-
   merge merge-by-source merge-shorthand named-constraint not-null null-order
   overlapping-transactions parameter parquet-round-trip prepare-in-sql read reconnect rename-column
   rename-object rename-table reopen repeated-write returning rollback schema scratch-database search-path
-  sequence sequence-owner session-setting session-variable set-not-null storage table-macro
+  sequence session-setting session-variable set-not-null storage table-macro
   table-replaced temporary-object temporary-table truncate type-array type-bigint type-bignum
   type-bit type-blob type-boolean type-date type-decimal type-double type-enum type-float
   type-geometry type-hugeint type-integer type-interval type-json type-list type-map

@@ -112,8 +112,12 @@ function explainUnknownState(evidence: Evidence): Reason | undefined {
 
 const FEATURE_NOT_SUPPORTED = '0A000'
 
-function isRefused({ stepIndex, outcomes }: StepRecord, reference: History): boolean {
+/** A statement that fails on the reference has an effect there only if it aborts the transaction. */
+function isRefused({ stepIndex, outcomes, status }: StepRecord, reference: History): boolean {
   const last = outcomes.at(-1)
   if (last?.kind !== 'error' || last.sqlstate !== FEATURE_NOT_SUPPORTED) return false
-  return reference.records[stepIndex]?.outcomes.at(-1)?.kind !== 'error'
+  const expected = reference.records[stepIndex]
+  const outcome = expected?.outcomes.at(-1)
+  if (outcome?.kind !== 'error') return true
+  return outcome.errorClass !== last.errorClass && expected?.status === 'E' && status === 'T'
 }

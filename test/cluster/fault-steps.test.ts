@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { eventsOf } from '../e2e/cli.js'
 import { nameNodes, useLabCommands } from './fault-commands.js'
 import { createProject, GENEROUS, listLeftovers, toUrl, useLab } from './project.js'
 
@@ -56,4 +57,35 @@ test('a kill without an effect proves nothing, and the running node is not wiped
   expect(await project.replay(MIGRATION, 2, '--faults kill-leadr')).toContain('choose from')
   for (const node of ['n1', 'n2', 'n3'])
     expect(existsSync(join(project.place.folder, `wiped-${node}`))).toBe(false)
+})
+
+const OVERLAPPING = `CREATE TABLE t (a INT);
+-- @fault rebuild n3
+-- @fault start-recovery
+INSERT INTO t VALUES (1);
+-- @fault rebuild n3
+-- @fault start-recovery
+INSERT INTO t VALUES (2);
+UPDATE t SET a = a + 1;
+`
+
+test('writes overlap the recovery of a node that has returned quietly before', async () => {
+  const { lab, hosts, directory } = await useLab()
+  const command = await useLabCommands(lab)
+  const faults = {
+    nodes: nameNodes(hosts),
+    kill: command('kill'),
+    wipe: command('wipe'),
+    start: command('restart'),
+    verify: { wipe: `test ! -e '${directory}'/{node}` },
+  }
+  const project = createProject(toUrl(hosts), { cluster: GENEROUS, faults })
+  expect(await project.replay(OVERLAPPING, 0, '--faults rebuild-follower')).toContain(
+    '"rebuild": 2 of 2 faults',
+  )
+  const records = eventsOf(project.place).flatMap(({ faultSteps = [] }) => faultSteps as object[])
+  expect(records).toEqual([
+    { action: 'rebuild', nodes: ['n3'] },
+    { action: 'rebuild', nodes: ['n3'], writesInRecovery: expect.any(Number) },
+  ])
 })

@@ -4,7 +4,7 @@ import { isReadKind } from '../../sql/statement-kind.js'
 import type { TokenWithDepth } from '../../sql/token-depth.js'
 
 const READS_FILES =
-  /^(READ_|PARQUET_|SNIFF_CSV|GLOB$|SQLITE_|POSTGRES_|MYSQL_|ICEBERG_|DELTA_|ST_READ)/
+  /^(READ_|PARQUET_|SNIFF_CSV|GLOB$|SQLITE_(?:SCAN|ATTACH|QUERY)|POSTGRES_|MYSQL_|ICEBERG_|DELTA_|ST_READ)/
 const FILE_NAME = /\.(csv|tsv|parquet|json|ndjson|jsonl|txt|xlsx|arrow|db|duckdb)(\.\w+)?'$|\*/i
 const NEVER = new Set(['EXPORT', 'IMPORT', 'INSTALL', 'LOAD', 'UPDATE EXTENSIONS'])
 

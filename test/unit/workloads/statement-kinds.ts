@@ -13,7 +13,7 @@ const OBJECTS = createAndDrop('INDEX', 'SCHEMA', 'SEQUENCE', 'TYPE', 'MACRO', 'F
 export const STATEMENT_KINDS: Readonly<Record<string, readonly string[]>> = {
   'typed-mutations': [
     ...[...WRITES, ...TRANSACTIONS, ...TABLES, ...STORAGE, ...OBJECTS],
-    ...['SELECT', 'MERGE', 'TRUNCATE', 'COMMENT', 'ALTER VIEW', 'ALTER SEQUENCE', 'SET', 'RESET'],
+    ...['SELECT', 'MERGE', 'TRUNCATE', 'COMMENT', 'ALTER VIEW', 'SET', 'RESET'],
     ...['PREPARE', 'EXECUTE', 'DEALLOCATE', 'EXPLAIN', 'SHOW', 'DESCRIBE'],
   ],
   'rare-statements': [

@@ -90,6 +90,8 @@ function changeType(turn: Turn, column: Column): Part {
   if (!language.has('plain') || (wider && dice.chance(1, 3))) return wider && words(head, wider)
   const { type, sql } = drawColumnType(turn)
   if (type === 'VARCHAR' && dice.chance(2, 3)) return words(head, sql)
+  // DuckDB 1.5.6 keeps NOT NULL even if USING gives NULL.
+  if (column.isRequired) return wider && words(head, wider)
   const using = dice.chance(2, 3)
     ? `TRY_CAST(${column.name} AS ${type})`
     : drawExpression(turn, type, table.columns, 0)

@@ -2,7 +2,7 @@ import { type Step, statementAt } from '../../../core/plan.js'
 import { listIdentifiers, normalizeIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { ANY_ORDER, ONE_ROW } from '../../comparisons.js'
 import { pickAny, pickSome } from '../../swarm.js'
-import { defineStatement, type Operation, type Turn } from '../operation.js'
+import type { Operation, Turn } from '../operation.js'
 import { drawCondition, drawExpression, typed } from '../pools/expressions.js'
 import { type KnownObject, listNames, listStored, selectAll } from '../scene.js'
 import { type Part, q, words } from '../sql.js'
@@ -43,7 +43,6 @@ export const OBJECT_OPERATIONS: readonly Operation[] = [
   CREATE_SCHEMA,
   { name: 'drop-object', kind: 'ddl', weight: 3, run: whenAlone(dropObject) },
   { name: 'rename-object', kind: 'ddl', weight: 3, run: renameView },
-  defineStatement('sequence-owner', drawOwner, { needs: ['plain'] }),
   {
     name: 'trigger',
     kind: 'insert',
@@ -213,6 +212,14 @@ function dropObject(turn: Turn): void {
     (!isScratch && object.kind !== 'SCHEMA' && isUsed(turn, object))
   )
     return
+  // DuckDB 1.5 forgets that an altered table is in a schema, and drops both.
+  const tables = episode.script.sessions.flatMap(({ name }) => episode.listTables(name) ?? [])
+  if (
+    !isScratch &&
+    object.kind === 'SCHEMA' &&
+    tables.some(({ definition }) => definition.includes(object.name.split('.').at(-1) ?? ''))
+  )
+    return
   const cascades =
     isScratch && dice.chance(1, 2) && (!turn.language.isLake || object.kind === 'SCHEMA')
   if (
@@ -239,17 +246,6 @@ function renameView(turn: Turn): void {
   const prefix = /^(?:(?:\$\{[^}]*\}|main)\.)*/.exec(view.name)?.[0]
   if (turn.send(`ALTER VIEW ${view.name} RENAME TO ${name}`))
     turn.remember({ ...view, name: `${prefix}${name}` })
-}
-
-/** Ownership can form a cycle of dependencies. OWNED BY cannot name a database. */
-function drawOwner({ dice, objects, table, privacy }: Turn): Part {
-  const sequence = pickAny(
-    dice,
-    objects.filter(({ kind, isLasting }) => kind === 'SEQUENCE' && !isLasting),
-  )
-  return (
-    sequence && privacy === 'scratch' && `ALTER SEQUENCE ${sequence.name} OWNED BY ${table.name}`
-  )
 }
 
 /** Copies changed rows into a table without keys, which shows a trigger that fires twice or never. */
