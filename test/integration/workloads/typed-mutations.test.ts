@@ -20,7 +20,13 @@ const sample = sampleOf(typedMutations)
 testSequentialPlans(typedMutations)
 
 /** The kinds of statement that only the lists have, with the reason. */
-const ONLY_LISTED: Readonly<Record<string, readonly string[]>> = {}
+const ONLY_LISTED: Readonly<Record<string, readonly string[]>> = {
+  "a rename gives a database a name that the walk's sessions do not follow": ['ALTER DATABASE'],
+  'OWNED BY is an internal error of DuckDB 1.5 once the guard has qualified its name': [
+    'ALTER SEQUENCE',
+  ],
+  'a recursive view reads no table': ['CREATE RECURSIVE'],
+}
 
 test('the walk has every kind of statement of the inventory that has no excuse', () => {
   const { basics, listInventory } = getCaseList(typedMutations, EVERYTHING)

@@ -7,7 +7,7 @@ import { tryPlan } from '../../../src/execute/both-sides/trial.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('refused-statement', 1)
+const two = twoDuckDBs('refused', 1)
 const UNSUPPORTED = {
   kind: 'error',
   errorClass: 'not-implemented',
@@ -21,7 +21,7 @@ async function judge(text: string) {
     open: async (...where) => {
       const session = await two.honest.open(...where)
       return wrapWithOverrides(session, {
-        announce: () => false,
+        announce: undefined,
         send: async (sent, limits) => {
           const isSkipped = /\((?:NULL|2)\)/.test(sent.sql)
           const reply = await session.send(isSkipped ? statement('SELECT 1') : sent, limits)
