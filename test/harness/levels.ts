@@ -192,6 +192,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/mutants/healthy-by-url.test.ts',
   'test/mutants/healthy-lab.test.ts',
   'test/mutants/idle-mutants.test.ts',
+  'test/mutants/introspection.test.ts',
   'test/mutants/mutant-pairs.test.ts',
   'test/mutants/races.test.ts',
   'test/mutants/replication-mutants.test.ts',

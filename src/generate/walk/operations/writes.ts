@@ -11,6 +11,7 @@ import {
 } from '../pools/expressions.js'
 import { isExact } from '../pools/types.js'
 import {
+  type Column,
   hasForeignKey,
   isInKey,
   listNames,
@@ -80,9 +81,12 @@ function finish(scene: Scene, clauses: readonly Part[], alias?: string): DrawnWr
 function drawValues(scene: Scene, colliding?: readonly string[]): Part {
   const { table, dice, language } = scene
   const some = drawColumns(scene)
-  // Rows that leave a key to its default would collide with each other.
-  const lacksKey = colliding?.some((name) => !listNames(some).includes(name))
-  const columns = lacksKey ? listStored(table) : some
+  // Rows that leave a key to its default would collide with each other, and PostgreSQL also checks the defaults of a row that collides.
+  const isNeeded = ({ name, isRequired }: Column): boolean =>
+    colliding !== undefined && (colliding.includes(name) || (language.isShared && !!isRequired))
+  const stored = listStored(table)
+  const lacksOne = stored.some((one) => isNeeded(one) && !listNames(some).includes(one.name))
+  const columns = lacksOne ? stored : some
   const count = table.countRows() === 0 ? 2 + dice.below(4) : undefined
   const rows = drawRows(scene, columns, { count, colliding }).map((row) =>
     row.map((value, at) => {
@@ -93,7 +97,7 @@ function drawValues(scene: Scene, colliding?: readonly string[]): Part {
         : drawExpression(scene, column.type, [])
     }),
   )
-  const isComplete = listNames(columns).join() === listNames(listStored(table)).join()
+  const isComplete = listNames(columns).join() === listNames(stored).join()
   const hasList = !isComplete || table.isVolatile || language.isShared || dice.chance(2, 3)
   return words(hasList && q`(${listNames(columns)})`, q`VALUES ${rows.map((row) => q`(${row})`)}`)
 }
