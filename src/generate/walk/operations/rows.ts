@@ -125,9 +125,10 @@ export function drawSet(scene: Scene, scope: readonly Column[]): Part {
 export interface Source {
   readonly query: Part
   readonly columns: readonly Column[]
-  readonly on: string
-  /** The column of the table that `on` compares. */
+  /** The column of the table that the join compares. */
   readonly key: Column
+  /** What the join compares it with. */
+  readonly joined: string
   /** It has the stored columns of the table. */
   readonly isAligned: boolean
 }
@@ -149,7 +150,7 @@ export function drawSource(scene: Scene, mustAlign = false): Source | undefined 
   )
   const describe = (query: Part, columns: readonly Column[], own: Column): Source => ({
     ...{ query, key, columns: qualify('s', columns), isAligned: columns === stored },
-    on: `x.${key.name} = s.${own.name}`,
+    joined: `s.${own.name}`,
   })
   if (joined && !mustAlign && !key.allowed && other.countRows() < MANY_ROWS && dice.chance(1, 3)) {
     const single = `WHERE ${joined.name} IN (SELECT ${joined.name} FROM ${other.name} GROUP BY 1 HAVING count(*) = 1)`

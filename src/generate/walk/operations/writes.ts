@@ -231,8 +231,15 @@ function placeSource(scene: Scene, { query }: Source): readonly [Part, Part] {
     : [undefined, q`(${query}) AS s`]
 }
 
-function drawJoin(scene: Scene, { on, columns }: Source): Part {
-  return words(on, scene.dice.chance(1, 2) && q`AND ${drawCondition(scene, columns)}`)
+function printJoin({ key, joined }: Source): string {
+  return `x.${key.name} = ${joined}`
+}
+
+function drawJoin(scene: Scene, source: Source): Part {
+  return words(
+    printJoin(source),
+    scene.dice.chance(1, 2) && q`AND ${drawCondition(scene, source.columns)}`,
+  )
 }
 
 function drawUpdateFrom(scene: Scene): DrawnWrite | undefined {
@@ -280,10 +287,12 @@ function drawMerge(scene: Scene): DrawnWrite | undefined {
     return set ? q`UPDATE ${set}` : 'DELETE'
   }
   const drawInsertion = (): Part => {
-    const columns = drawColumns(scene, false)
-    const items = columns.map((one) =>
-      source.isAligned ? `s.${one.name}` : drawExpression(scene, one.type, source.columns, 0),
-    )
+    const columns =
+      isShared && table.keys.length > 0 ? listStored(table) : drawColumns(scene, false)
+    const items = columns.map((one) => {
+      if (one.name === source.key.name) return source.joined
+      return source.isAligned ? `s.${one.name}` : drawExpression(scene, one.type, source.columns, 0)
+    })
     return isShort
       ? dice.pick(['INSERT', 'INSERT *', 'INSERT BY NAME'])
       : q`INSERT (${listNames(columns)}) VALUES (${items})`
@@ -309,7 +318,7 @@ function drawMerge(scene: Scene): DrawnWrite | undefined {
     `MERGE INTO ${table.name} AS x USING`,
     relation,
     'ON',
-    source.on,
+    printJoin(source),
     ...branches,
   )
   // After an update BY SOURCE, RETURNING shows uninitialized memory: https://github.com/duckdb/duckdb/issues/24666
