@@ -129,3 +129,16 @@ test('on PostgreSQL, no statement waits for the end of a later step', () => {
   })
   expect(waiting).toEqual([])
 })
+
+test('on PostgreSQL, no result depends on the order in which rows or columns are filled', {
+  tags: 'slow',
+}, () => {
+  const all = FOR_POSTGRES.take(12).flatMap(listWalked)
+  const merges = all.flatMap(({ sql }) => {
+    const [, joined, inserted] = / ON x\..*? = (s\..*?) WHEN .*INSERT (\(.*)/s.exec(sql) ?? []
+    return joined ? { joined, inserted } : []
+  })
+  expect(merges.length).toBeGreaterThan(0)
+  expect(merges.filter(({ joined, inserted }) => !inserted?.includes(joined))).toEqual([])
+  expect(all.filter(({ sql }) => /^CREATE .*nextval.*nextval/s.test(sql))).toEqual([])
+})

@@ -6,7 +6,7 @@ import { defineStatement, mayMoveTable, type Operation, type Turn } from '../ope
 import { drawExpression } from '../pools/expressions.js'
 import { printName } from '../pools/names.js'
 import { isWidening } from '../pools/types.js'
-import { type Column, isInKey, listNames } from '../scene.js'
+import { type Column, hasSequence, isInKey, listNames } from '../scene.js'
 import { type Part, q, words } from '../sql.js'
 import { drawColumnType, drawDefault, listIndexable } from './definitions.js'
 
@@ -69,7 +69,7 @@ function addColumn(turn: Turn, existing: Column): Part {
     isNew ? names.drawNew() : existing.name,
     sql,
     // In DuckDB 1.5.6, a nested default can invalidate the database for all of its clients.
-    dice.chance(1, 2) && !describeType(type).nested && drawDefault(turn, type, false),
+    dice.chance(1, 2) && !describeType(type).nested && drawDefault(turn, type, !!turn.allowsTies),
   )
 }
 
@@ -99,7 +99,8 @@ function changeType(turn: Turn, column: Column): Part {
 }
 
 function changeDefault(turn: Turn, { name, type }: Column): Part {
-  const value = turn.dice.chance(3, 4) && drawDefault(turn, type)
+  const allowsSequence = !turn.language.isShared || !hasSequence(turn.table)
+  const value = turn.dice.chance(3, 4) && drawDefault(turn, type, allowsSequence)
   return words(drawVerb(turn, 'ALTER'), name, value ? words('SET', value) : 'DROP DEFAULT')
 }
 

@@ -20,14 +20,17 @@ export function drawColumnType({ types, objects, dice }: Scene): DrawnType {
   return own?.type && dice.chance(1, 3) ? { type: own.type, sql: own.name } : types.draw()
 }
 
-/** A DEFAULT clause. A sequence may fill only new rows, because the existing ones have no order. */
-export function drawDefault(turn: Turn, type: string, isForNewRows = true): Part {
+/**
+ * A DEFAULT clause. A sequence needs an order. Existing rows have none, and PostgreSQL fills several columns
+ * row by row, while DuckDB fills them column by column.
+ */
+export function drawDefault(turn: Turn, type: string, allowsSequence: boolean): Part {
   const { dice, values, language, objects } = turn
   const sequence = pickAny(
     dice,
     objects.filter(({ kind }) => kind === 'SEQUENCE'),
   )
-  if (sequence && isInteger(type) && (isForNewRows || turn.allowsTies) && dice.chance(1, 2))
+  if (sequence && isInteger(type) && allowsSequence && dice.chance(1, 2))
     return `DEFAULT nextval(${quoteString(sequence.name)})`
   const value = values.draw(type)
   // DuckLake adds a column only with a default that has no cast, and a nested column has none.
@@ -61,13 +64,15 @@ export function drawTableElements(turn: Turn, prefix: string): Part {
   const constraints = hasKeys ? drawConstraints(turn, stored, prefix) : []
   const inline = constraints.filter(({ columns: { length } }) => length === 1 && dice.chance(2, 3))
   const bare = { ...turn, objects: [] }
+  const firstInteger = stored.find(({ type }) => isInteger(type))
   const definitions = columns.map((column) =>
     column === generated
       ? q`${column.name} ${column.type} GENERATED ALWAYS AS (${drawExpression(bare, column.type, stored)})`
       : words(
           column.name,
           column.sql,
-          uses('default-value') && drawDefault(turn, column.type),
+          uses('default-value') &&
+            drawDefault(turn, column.type, !language.isShared || column === firstInteger),
           uses('not-null', 4) && 'NOT NULL',
           ...inline.map((one) => one.columns[0] === column.name && one.inColumn),
         ),

@@ -287,8 +287,7 @@ function drawMerge(scene: Scene): DrawnWrite | undefined {
     return set ? q`UPDATE ${set}` : 'DELETE'
   }
   const drawInsertion = (): Part => {
-    const columns =
-      isShared && table.keys.length > 0 ? listStored(table) : drawColumns(scene, false)
+    const columns = isShared ? listStored(table) : drawColumns(scene, false)
     const items = columns.map((one) => {
       if (one.name === source.key.name) return source.joined
       return source.isAligned ? `s.${one.name}` : drawExpression(scene, one.type, source.columns, 0)
