@@ -46,7 +46,7 @@ ducklake-client add-column alter-default alter-struct-field alter-type attach at
   rename-table rewrite rollback schema set-not-null set-option snapshots sort table-changes
   table-macro table-replaced time-travel time-travel-by-time truncate update update-from
   update-tuple upkeep-rolled-back use-object view write-many write-with-cte
-attach-storm aggregate attach attach-file attach-read-only checkpoint commit copy-database
+attach-storm aggregate attach attach-file attach-read-only checkpoint commit concurrent-writers copy-database
   create-table create-table-as delete delete-using described-table detach drop-index drop-table
   filter generated-query index insert insert-select key-update list-databases merge null-order
   overlapping-transactions parquet-round-trip read reconnect reopen rollback schema search-path storage truncate update
@@ -115,7 +115,7 @@ large-results cells-1-mib cells-64-kib copy extended extended-binary extended-pa
   prepared-pages-binary rows-100 rows-1000 rows-10000 rows-1024 rows-2048 rows-4096 rows-65536
   simple wide-row
 failover cut-connections
-rare-statements commit copy-in copy-in-binary copy-in-csv copy-in-text create-table delete
+rare-statements commit concurrent-writers copy-in copy-in-binary copy-in-csv copy-in-text create-table delete
   delete-using drop-object execute-again explained-write failing-statement insert insert-select
   key-update macro merge merge-shorthand overlapping-transactions prepare-in-sql repeated-write
   rollback schema sequence session-setting session-variable table-macro temporary-object truncate
