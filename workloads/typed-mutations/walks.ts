@@ -16,7 +16,7 @@ import { COPY_IN } from './copies.js'
 import { WAITING_WRITER } from './waiting-writers.js'
 
 /** The next walk starts with new tables, so a difference spoils at most this many statements. */
-const LONG_STEPS = 170
+const LONG_STEPS = 200
 
 const STEPS_PER_FAULT = 26
 
@@ -64,7 +64,7 @@ export function drawLongWalk(
   const privacy = number % 2 === 1 && context.supports('attach-memory') ? 'scratch' : home
   // PostgreSQL rejects a write that has one key twice.
   const allowsTies =
-    number % 5 === 2 && context.supports('replicas') && context.supports('duckdb-types')
+    number % 3 === 2 && context.supports('replicas') && context.supports('duckdb-types')
   const families = listFamilies(privacy)
   const plan = drawWalk(context, diceOf(seed), {
     privacy,

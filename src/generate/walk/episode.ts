@@ -45,6 +45,8 @@ export class Episode implements Disposable {
   /** The model no longer has the state of the plan, so no statement can follow. */
   isOver = false
   readonly failed = new WeakSet<Step>()
+  /** The tables on which a statement has made DuckDB fail. The next one would probably do the same. */
+  readonly broken = new Set<string>()
   private rewindCount = 0
   private readonly errors = new Set<string>()
   /** The steps that the model has executed. */
@@ -94,8 +96,9 @@ export class Episode implements Disposable {
       this.keep(step)
       return true
     }
-    if (outcome?.kind !== 'error' || outcome.errorClass === 'internal' || options.mustSucceed)
-      this.rewind()
+    const hasCrashed = outcome?.kind !== 'error' || outcome.errorClass === 'internal'
+    if (hasCrashed) this.broken.add(readTarget(sent.sql)?.text ?? '')
+    if (hasCrashed || options.mustSucceed) this.rewind()
     else if (outcome.errorClass !== 'not-sent') this.followFailure(step, outcome, options)
     return false
   }

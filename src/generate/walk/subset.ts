@@ -29,6 +29,7 @@ export const FAMILIES = {
 /** Every episode has these, if it has their family. */
 const USUAL: readonly string[] = [
   'insert',
+  'upsert',
   'update',
   'delete',
   'create-table',

@@ -19,7 +19,7 @@ import { reach } from '../plan-state.js'
 import { planFrom, send } from '../script.js'
 import { buildAttach, STORAGE_SESSION, STORE, STORE_ALIAS } from '../storage/storage-steps.js'
 import { pickWeighted } from '../swarm.js'
-import type { Operation, Privacy } from './operation.js'
+import type { Operation, Privacy, Turn } from './operation.js'
 import { drawFileOptions, useHome } from './operations/databases.js'
 import { CREATE_OBJECTS, useObject } from './operations/objects.js'
 import { readTable } from './operations/reads.js'
@@ -204,7 +204,24 @@ class Walk {
     const isEmpty = drawn.kind === 'change' && turn.table.countRows() < 2 && dice.chance(5, 6)
     const operation = (isEmpty && writes?.operations[0]) || drawn
     if (operation.name === 'create-table') this.addTable()
-    else if (walker.run(operation, session, turn)) this.lastKind = operation.kind
+    else this.runOnAnyTable(operation, turn)
+  }
+
+  /** Tries the other tables too, because some operations need a key or a certain type. */
+  private runOnAnyTable(operation: Operation, first: Turn): void {
+    const { walker, dice, session } = this
+    const tried = new Set<string>()
+    let turn: Turn | undefined = first
+    while (turn && !walker.run(operation, session, turn)) {
+      tried.add(turn.table.name)
+      turn = walker.takeTurn(session, ({ name }) => !tried.has(name))
+    }
+    if (!turn) return
+    this.lastKind = operation.kind
+    // Applications rotate their tables, so a new one often takes the place of the old one.
+    const isGone = () =>
+      !walker.episode.listTables(session)?.some(({ name }) => name === turn.table.name)
+    if (walker.pools.names.hasReleased && isGone() && dice.chance(2, 3)) this.addTable()
   }
 
   /** The case waits for replication whenever `peer` takes or leaves the turn, so no transaction may be open then. */

@@ -78,7 +78,9 @@ export class Walker implements Disposable {
   /** Mostly stays with the last table, so that changes and writes meet. Undefined if the session sees none that fits. */
   takeTurn(session: string, fits: (table: Table) => boolean = () => true): Turn | undefined {
     const { dice } = this.pools
-    const tables = this.episode.listTables(session)?.filter(fits) ?? []
+    const tables = (this.episode.listTables(session) ?? []).filter(
+      (table) => fits(table) && !this.episode.broken.has(table.name),
+    )
     const last = dice.chance(2, 3) && tables.find(({ name }) => name === this.lastTable)
     const table = last || pickAny(dice, tables)
     this.lastTable = table?.name ?? ''
@@ -99,10 +101,13 @@ export class Walker implements Disposable {
     if (episode.script.steps.length === before) return false
     reach(episode, name)
     if (kind !== 'read') this.recordWrite(session)
-    const fresh = episode
-      .listTables(session)
-      ?.find((one) => !turn.tables.some(({ name }) => name === one.name))
-    if (!fresh || kind !== 'ddl') return true
+    const tables = kind === 'ddl' ? episode.listTables(session) : undefined
+    if (!tables) return true
+    const own = tables.find(({ name }) => name === turn.table.name)
+    const gone = own ? findMissing(turn.table.columns, own.columns) : turn.table
+    if (gone) this.pools.names.release(readBareName(gone))
+    const fresh = findMissing(tables, turn.tables)
+    if (!fresh) return true
     this.lastTable = fresh.name
     if (isOverwritten && name === 'rename-table') this.overwritten.add(readBareName(fresh))
     return true
@@ -115,9 +120,7 @@ export class Walker implements Disposable {
     if (!before || this.mustWait(CREATE_TABLE, session)) return undefined
     for (let left = CREATE_ATTEMPTS; left > 0; left -= 1) {
       CREATE_TABLE.run(this.createTurn(session, NO_TABLE))
-      const table = episode
-        .listTables(session)
-        ?.find((one) => !before.some(({ name }) => name === one.name))
+      const table = findMissing(episode.listTables(session) ?? [], before)
       if (!table) continue
       reach(episode, CREATE_TABLE.name)
       this.recordWrite(session)
@@ -222,6 +225,15 @@ export class Walker implements Disposable {
   }
 }
 
-function readBareName({ name }: Table): string {
+interface Named {
+  readonly name: string
+}
+
+/** The first of `some` whose name `others` lack. */
+function findMissing<T extends Named>(some: readonly T[], others: readonly Named[]): T | undefined {
+  return some.find((one) => !others.some(({ name }) => name === one.name))
+}
+
+function readBareName({ name }: Named): string {
   return listIdentifiers(name).at(-1) ?? ''
 }

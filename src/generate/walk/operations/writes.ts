@@ -13,6 +13,7 @@ import { isExact } from '../pools/types.js'
 import {
   type Column,
   hasForeignKey,
+  hasSequence,
   isInKey,
   listNames,
   listStored,
@@ -35,13 +36,13 @@ export const WRITES: readonly Write[] = [
   INSERT,
   { name: 'insert-select', kind: 'insert', weight: 2, draw: drawInsertSelect },
   { name: 'write-many', kind: 'insert', weight: 1, draw: drawBulkInsert },
-  { name: 'upsert', kind: 'change', weight: 6, needs: ['on-conflict'], draw: drawUpsert },
+  { name: 'upsert', kind: 'change', weight: 8, needs: ['on-conflict'], draw: drawUpsert },
   { name: 'update', kind: 'change', weight: 12, draw: drawUpdate },
   { name: 'update-from', kind: 'change', weight: 2, draw: drawUpdateFrom },
   { name: 'key-update', kind: 'change', weight: 3, needs: ['on-conflict'], draw: drawKeyUpdate },
   { name: 'delete', kind: 'change', weight: 10, draw: drawDelete },
   { name: 'delete-using', kind: 'change', weight: 2, draw: drawDeleteUsing },
-  { name: 'merge', kind: 'change', weight: 6, draw: drawMerge },
+  { name: 'merge', kind: 'change', weight: 7, draw: drawMerge },
   { name: 'truncate', kind: 'change', weight: 1, draw: drawTruncate },
 ]
 
@@ -88,9 +89,11 @@ function drawValues(scene: Scene, colliding?: readonly string[]): Part {
   const lacksOne = stored.some((one) => isNeeded(one) && !listNames(some).includes(one.name))
   const columns = lacksOne ? stored : some
   const count = table.countRows() === 0 ? 2 + dice.below(4) : undefined
+  const isQuery = !hasSequence(table) && scene.uses('rows-from-union', colliding ? 2 : 6)
   const rows = drawRows(scene, columns, { count, colliding }).map((row) =>
     row.map((value, at) => {
       const column = columns[at]
+      if (isQuery) return typed(value)
       if (!column || column.allowed || colliding || dice.chance(7, 8)) return value
       return column.hasDefault && dice.chance(2, 3)
         ? 'DEFAULT'
@@ -99,7 +102,10 @@ function drawValues(scene: Scene, colliding?: readonly string[]): Part {
   )
   const isComplete = listNames(columns).join() === listNames(stored).join()
   const hasList = !isComplete || table.isVolatile || language.isShared || dice.chance(2, 3)
-  return words(hasList && q`(${listNames(columns)})`, q`VALUES ${rows.map((row) => q`(${row})`)}`)
+  const source = isQuery
+    ? words(...rows.map((row, at) => words(at > 0 && 'UNION ALL', q`SELECT ${row}`)))
+    : q`VALUES ${rows.map((row) => q`(${row})`)}`
+  return words(hasList && q`(${listNames(columns)})`, source)
 }
 
 function drawInsert(scene: Scene): DrawnWrite {

@@ -78,6 +78,7 @@ export class Names {
   private readonly groups: readonly (readonly string[])[]
   private readonly unusualPercent: number
   private readonly used: string[] = []
+  private released: string | undefined
 
   constructor(
     { isShared, isLake }: Language,
@@ -94,8 +95,20 @@ export class Names {
 
   /** A name for a new object or column. Outside a private database, the episode has never had it. */
   drawNew(): string {
+    const { released } = this
+    this.released = undefined
+    if (released && this.dice.chance(5, 6)) return printName(released)
     const earlier = this.reuses && this.dice.chance(1, 2) && pickAny(this.dice, this.used)
     return printName(earlier || this.remember(this.drawOutside(this.used)))
+  }
+
+  /** Offers the name of something that was just dropped or renamed to the next object. */
+  release(name: string): void {
+    if (this.reuses) this.released = name
+  }
+
+  get hasReleased(): boolean {
+    return this.released !== undefined
   }
 
   /** Distinct names for the parts of one definition, such as its columns or fields. */

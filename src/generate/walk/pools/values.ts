@@ -7,6 +7,7 @@ import type { Language } from '../language.js'
 import { askModel } from '../model.js'
 import type { Value } from '../sql.js'
 import { NAME_POOL } from './names.js'
+import { isInteger } from './types.js'
 
 const SMALL_NUMBERS = ['0', '1', '2', '3', '4', '5', '6', '7', '-1', '0.5', '-0.25']
 
@@ -65,19 +66,17 @@ const LIKE_JSON = [
   ],
 ]
 /** After a comment with a quote, DuckDB 1.5 replaces a byte order mark or a Unicode space even inside a string. */
-const ODD_TEXTS = [
-  '\r\n',
-  '\u0001\u001f\u007f',
+const ODD_TEXTS = ['\r\n', '\u0001\u001f\u007f', '\ufffd', '\u2028', '007', '+1', '0x1F', '1e3']
 
-  '\ufffd',
-  '\u2028',
-  '007',
-  '+1',
-  '0x1F',
-  '1e3',
-]
+/** Beyond the lengths from which PostgreSQL and DuckDB store a text apart from its row. */
+const LONG_TEXTS = [2100, 4200].flatMap((length) => [
+  ''.padEnd(length, 'long text '),
+  `"${''.padEnd(length, 'x')}"`,
+])
+const LONG_LIST = 300
 
 const SAMPLES_PER_TYPE = 6
+const CONTAINERS: readonly string[] = ['LIST', 'ARRAY', 'STRUCT', 'MAP']
 
 /** Texts of one kind form a group, so that a small group is drawn as often as a large one. */
 export const VALUE_POOL: readonly (readonly string[])[] = [
@@ -86,6 +85,7 @@ export const VALUE_POOL: readonly (readonly string[])[] = [
   LIKE_SQL,
   LIKE_JSON,
   ODD_TEXTS,
+  LONG_TEXTS,
   NAME_POOL.flat(),
   [...new Set(COLUMN_TYPES.flatMap(listOwnTexts))],
 ]
@@ -152,7 +152,7 @@ export class Values {
     const { dice, language } = this
     const parsed = anyDuckType(type)
     if (parsed.id === 'ENUM') return dice.pick(parsed.labels)
-    if (parsed.id !== 'SCALAR' && parsed.id !== 'DECIMAL') return this.drawNested(parsed)
+    if (CONTAINERS.includes(parsed.id)) return this.drawNested(parsed)
     const groups = listAccepted(type, language)
     const group = dice.chance(1, 3) ? groups[0] : pickAny(dice, groups)
     return group ? dice.pick(group) : null
@@ -164,7 +164,7 @@ export class Values {
     const drawPart = ({ name, id }: DuckType, mayBeNull = true): string => {
       const { text } = this.draw(name, mayBeNull)
       if (text === null) return 'NULL'
-      return ['LIST', 'ARRAY', 'STRUCT', 'MAP'].includes(id) ? text : quote(text)
+      return CONTAINERS.includes(id) ? text : quote(text)
     }
     const repeat = (drawOne: () => string, length = dice.below(4)): string =>
       Array.from({ length }, drawOne).join(', ')
@@ -172,6 +172,8 @@ export class Values {
       case 'LIST':
         // DuckDB reads a list of JSON values as JSON.
         if (type.child.name === 'JSON') return `[${repeat(() => this.draw('JSON').text ?? 'null')}]`
+        if (isInteger(type.child.name) && dice.chance(1, 12))
+          return `[${repeat(() => drawPart(type.child), LONG_LIST)}]`
         return `[${repeat(() => drawPart(type.child))}]`
       case 'ARRAY':
         return `[${repeat(() => drawPart(type.child), type.size)}]`
@@ -180,8 +182,7 @@ export class Values {
       case 'STRUCT':
         return `{${type.fields.map((one) => `${quote(one.name)}: ${drawPart(one.type)}`).join(', ')}}`
       default:
-        // A text becomes a union only through a member that is a text.
-        return type.name.includes('VARCHAR') ? this.drawText() : null
+        return null
     }
   }
 }
