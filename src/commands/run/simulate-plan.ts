@@ -51,7 +51,10 @@ export function simulateSentPlan(
   const guards = new Map(plan.sessions.map(({ name }) => [name, newGuard()]))
   const keptBack: string[] = []
   const bound = (one: Statement, guard: SessionGuard): readonly Statement[] => {
-    const contained = guard.check(speaksPostgres ? (one.postgres ?? one.sql) : one.sql)
+    const contained = guard.check({
+      ...one,
+      sql: speaksPostgres ? (one.postgres ?? one.sql) : one.sql,
+    })
     if (contained.kind === 'refuse') {
       keptBack.push(contained.because)
       return []

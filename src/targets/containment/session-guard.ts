@@ -1,4 +1,5 @@
 import { isSuccess, type Reply, type TransactionStatus } from '../../core/outcome.js'
+import type { Statement } from '../../core/statement.js'
 import { HOME } from './case-names.js'
 import type { ContainedStatement, Containment, ContainmentRefusal } from './containment.js'
 import { NEW_SESSION, type SessionNamespace } from './session-namespace.js'
@@ -21,8 +22,10 @@ export class SessionGuard {
     return this.place.at.database
   }
 
-  check(sql: string): ContainedStatement | ContainmentRefusal {
-    return this.containment.contain(sql, this.place, this.temporarySchema)
+  check({ sql, wire }: Pick<Statement, 'sql' | 'wire'>): ContainedStatement | ContainmentRefusal {
+    const contained = this.containment.contain(sql, this.place, this.temporarySchema)
+    // A statement that is only described changes nothing in its session.
+    return wire?.describeOnly && contained.kind === 'send' ? { ...contained, after: [] } : contained
   }
 
   /**

@@ -103,8 +103,8 @@ export class DuckDBSession implements Session {
     await this.host.child.request({ op: 'close', session: this.number }).catch(ignoreChildDiedError)
   }
 
-  private check({ sql }: Statement): ContainedStatement | ContainmentRefusal {
-    const contained = this.guard.check(sql)
+  private check(statement: Statement): ContainedStatement | ContainmentRefusal {
+    const contained = this.guard.check(statement)
     const because = contained.kind === 'send' ? findLogFileSetting(contained.sql) : undefined
     return because === undefined ? contained : { kind: 'refuse', because }
   }

@@ -161,7 +161,10 @@ export class PgSession implements Session {
     if (late !== undefined)
       return { outcomes: [{ kind: 'unknown', reason: 'timeout', detail: late }], status: undefined }
     const { sql, postgres } = statement
-    const contained = this.guard.check(isForPostgres ? (postgres ?? sql) : sql)
+    const contained = this.guard.check({
+      ...statement,
+      sql: isForPostgres ? (postgres ?? sql) : sql,
+    })
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
     if (this.host.hasNoPlace && contained.sql.includes(HOME)) return this.guard.refusal(NO_SCHEMA)
     const form = { text: contained.sql, delivery: chooseDelivery(statement), wire: statement.wire }

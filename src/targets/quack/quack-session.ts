@@ -50,7 +50,7 @@ export class QuackSession implements Session {
     const { refusal, checkpoints } = this.host
     if (refusal !== undefined) return buildNotOpenedReply(refusal)
     if (this.crash) return { outcomes: [{ ...this.crash, isSent: false }], status: undefined }
-    const contained = this.guard.check(one.sql)
+    const contained = this.guard.check(one)
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
     this.limits = limits
     const sql = inlineParametersAsLiterals({ ...one, sql: contained.unqualified ?? contained.sql })

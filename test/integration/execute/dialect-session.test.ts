@@ -177,3 +177,17 @@ test('an UPDATE counts a row with several matches once, as in PostgreSQL', async
   expect(await send(`${update} AND v > 7 RETURNING a`)).not.toContain('not-sent')
   expect(await send(`${update} RETURNING a`)).toContain('not-sent')
 })
+
+test('a batch can rename a temporary table, although its syntax is checked first', async () => {
+  const send = await openSession(POSTGRES)
+  await send('CREATE TEMP TABLE old AS SELECT 7 AS a')
+  expect(await send('SELECT 0; ALTER TABLE old RENAME TO renamed')).not.toMatch(/error/i)
+  expect(await send('SELECT a FROM renamed')).toBe(await send('SELECT 7 AS a'))
+})
+
+test('a statement that is only described leaves the temporary names of its session', async () => {
+  const send = await openSession({})
+  await send('CREATE TEMP TABLE kept AS SELECT 7 AS a')
+  await send('DROP TABLE kept', { delivery: 'extended', wire: { describeOnly: true } })
+  expect(await send('SELECT a FROM kept')).toBe(await send('SELECT 7 AS a'))
+})
