@@ -43,7 +43,7 @@ ducklake-client add-column alter-default alter-struct-field alter-type attach at
   generated-query history-in-transaction initial-option insert insert-by-name insert-select
   literal-without-cast macro many-columns merge merge-adjacent merge-by-source merge-shorthand
   modelled-reads not-null order-by partition read read-as-text rename-column rename-object
-  rename-table rewrite rollback schema set-not-null set-option snapshots sort table-changes
+  rename-table rewrite rollback rows-from-union schema set-not-null set-option snapshots sort table-changes
   table-macro table-replaced time-travel time-travel-by-time truncate update update-from
   update-tuple upkeep-rolled-back use-object view write-many write-with-cte
 attach-storm aggregate attach attach-file attach-read-only checkpoint commit concurrent-writers copy-database
@@ -61,7 +61,7 @@ typed-mutations add-column add-primary-key aggregate alter-default alter-struct-
   insert-select integrity-checks key-update list-databases literal-without-cast macro many-columns
   merge merge-by-source merge-shorthand named-constraint not-null null-order
   overlapping-transactions parameter parquet-round-trip prepare-in-sql read reconnect rename-column
-  rename-object rename-table reopen repeated-write returning rollback schema scratch-database search-path
+  rename-object rename-table reopen repeated-write returning rollback rows-from-union schema scratch-database search-path
   sequence session-setting session-variable set-not-null storage table-macro
   table-replaced temporary-object temporary-table truncate type-array type-bigint type-bignum
   type-bit type-blob type-boolean type-date type-decimal type-double type-enum type-float

@@ -78,6 +78,16 @@ export class Episode implements Disposable {
     return this.open.get(session)?.isAborted ? undefined : this.catalog.listTables(session)
   }
 
+  /** Whether DuckDB survives a checkpoint of each attached database. No transaction may be open. */
+  canCheckpoint(): boolean {
+    return this.objects
+      .filter(({ kind }) => kind === 'DATABASE')
+      .every(({ name }) => {
+        const step = { session: 'checkpoints', statement: statement(`CHECKPOINT ${name}`) }
+        return !isCrash(this.execute(toStatementStep(step)))
+      })
+  }
+
   /** Returns whether the statement succeeded. */
   send(session: string, sent: Statement, options: SendOptions = {}): boolean {
     if (this.isOver || !this.accepts(sent.sql)) return false
@@ -96,9 +106,8 @@ export class Episode implements Disposable {
       this.keep(step)
       return true
     }
-    const hasCrashed = outcome?.kind !== 'error' || outcome.errorClass === 'internal'
-    if (hasCrashed) this.broken.add(readTarget(sent.sql)?.text ?? '')
-    if (hasCrashed || options.mustSucceed) this.rewind()
+    if (isCrash(outcome)) this.broken.add(readTarget(sent.sql)?.text ?? '')
+    if (outcome?.kind !== 'error' || isCrash(outcome) || options.mustSucceed) this.rewind()
     else if (outcome.errorClass !== 'not-sent') this.followFailure(step, outcome, options)
     return false
   }
@@ -199,4 +208,12 @@ export class Episode implements Disposable {
   private execute(step: Step): Outcome | undefined {
     return askModel({ op: 'step', step })
   }
+}
+
+function isCrash(outcome: Outcome | undefined): boolean {
+  return (
+    !outcome ||
+    outcome.kind === 'unknown' ||
+    (outcome.kind === 'error' && outcome.errorClass === 'internal')
+  )
 }

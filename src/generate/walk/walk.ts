@@ -23,6 +23,7 @@ import type { Operation, Privacy, Turn } from './operation.js'
 import { drawFileOptions, useHome } from './operations/databases.js'
 import { CREATE_OBJECTS, useObject } from './operations/objects.js'
 import { readTable } from './operations/reads.js'
+import type { KnownObject } from './scene.js'
 import { drawSubset, type Family } from './subset.js'
 import { Walker, type WalkerSettings } from './walker.js'
 
@@ -57,8 +58,15 @@ const MOVES_PER_STEP_MAX = 6
  */
 export function drawWalk(context: WorkloadContext, dice: Dice, options: WalkOptions): Plan {
   const sessions = SESSIONS.slice(0, context.supports('multi-session') ? 2 + dice.below(3) : 1)
-  using walker = new Walker({ ...options, context, dice, sessions })
-  return new Walk(walker, context, options).draw()
+  {
+    using walker = new Walker({ ...options, context, dice, sessions })
+    const plan = new Walk(walker, context, options).draw()
+    if (!context.supports('attach-file') || walker.episode.canCheckpoint()) return plan
+  }
+  // The cleanup's DETACH would hang or crash the server.
+  const supports: WorkloadContext['supports'] = (one) =>
+    one !== 'attach-file' && context.supports(one)
+  return drawWalk({ ...context, supports }, dice, options)
 }
 
 class Walk {
@@ -157,10 +165,16 @@ class Walk {
     const { walker, episode, session } = this
     for (const operation of CREATE_OBJECTS) {
       const { length } = episode.objects
-      for (let left = CREATE_ATTEMPTS; left > 0 && episode.objects.length === length; left -= 1)
-        walker.run(operation, session)
+      const turn = walker.takeTurn(session)
+      for (let left = CREATE_ATTEMPTS; left > 0 && episode.objects.length === length; left -= 1) {
+        // As in a shared database, so that it outlives the tables.
+        walker.run(operation, session, turn && { ...turn, privacy: 'shared' })
+        const isUsable = (one: KnownObject) => useObject(walker.createTurn(session), one)
+        episode.objects = episode.objects.flatMap((one, at) =>
+          at < length ? one : isUsable(one) ? { ...one, isLasting: true } : [],
+        )
+      }
     }
-    episode.objects = episode.objects.map((one) => ({ ...one, isLasting: true }))
   }
 
   /** No transaction is open at a fault, because the model cannot know which ones it would end. */
@@ -170,8 +184,13 @@ class Walk {
     episode.script.steps.push(...faults)
     if (faults.some((step) => step.kind === 'fault' && step.fault.action === 'start-recovery'))
       return
-    for (const object of episode.objects.filter(({ isLasting }) => isLasting))
-      useObject(walker.createTurn(session), object)
+    const turn = walker.createTurn(session)
+    for (const object of episode.objects.filter(({ isLasting }) => isLasting)) {
+      if (useObject(turn, object) || this.options.privacy === 'scratch') continue
+      // The session has moved to another schema or database.
+      useHome(turn)
+      useObject(turn, object)
+    }
   }
 
   private move(): void {

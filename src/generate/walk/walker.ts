@@ -211,8 +211,8 @@ export class Walker implements Disposable {
       (text.includes('nextval(') ||
         (hasSequence(table) && /\b(?:INSERT|COPY)\b/.test(text)) ||
         (kind === 'EXECUTE' && episode.objects.some((one) => one.kind === 'SEQUENCE')))
-    if (draws && (episode.open.has(session) || !episode.canRewind)) return false
-    const mustSucceed = draws && kind !== 'CREATE TABLE' && kind !== 'ALTER TABLE'
+    const mustSucceed = draws && !/^(?:SELECT|(?:CREATE|ALTER) TABLE)$/.test(kind)
+    if ((draws && episode.open.has(session)) || (mustSucceed && !episode.canRewind)) return false
     const isDone = episode.send(session, sent, {
       mayFail,
       failsEverywhere,

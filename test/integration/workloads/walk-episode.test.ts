@@ -3,6 +3,7 @@ import { parseCase, printCase } from '../../../src/cases/case-file.js'
 import { type Plan, SCRATCH_DATABASE, statementsOf } from '../../../src/core/plan.js'
 import { ALL_VOLATILE } from '../../../src/core/replicas.js'
 import { statement } from '../../../src/core/statement.js'
+import { buildFaultSteps } from '../../../src/generate/faults/insert-faults.js'
 import { Episode } from '../../../src/generate/walk/episode.js'
 import { chooseSqlDialect } from '../../../src/generate/walk/language.js'
 import { drawLongWalk, listSuiteWalks } from '../../../workloads/typed-mutations/walks.js'
@@ -69,6 +70,20 @@ test('a failure that must not have an effect is undone by starting again', () =>
   expect(episode.listTables('a')?.[0]?.columns[0]?.texts()).toEqual(['1'])
 })
 
+test('an episode notices a database file whose checkpoint never ends', () => {
+  using episode = startEpisode()
+  episode.objects = [{ kind: 'DATABASE', name: '${db:f}' }]
+  episode.sendSql(
+    "ATTACH '${dir:files}/f.duckdb' AS ${db:f}",
+    'USE ${db:f}',
+    'CREATE TABLE p (k INT PRIMARY KEY)',
+    'CREATE TABLE c (k INT REFERENCES p (k))',
+  )
+  expect(episode.canCheckpoint()).toBe(true)
+  episode.sendSql('ALTER TABLE c ADD n INT', 'ALTER TABLE p RENAME TO q')
+  expect(episode.canCheckpoint()).toBe(false)
+})
+
 test('a seed gives the same walk', () => {
   expect(JSON.stringify(drawLongWalk(8, EVERYTHING, 1))).toBe(JSON.stringify(WALKS.at(1)))
 })
@@ -97,4 +112,25 @@ test('a server without ATTACH gets no scratch database, and the tables are read 
     expect(plan.features).not.toContain(SCRATCH_DATABASE)
     expect(listSql(plan).at(-1)).toMatch(/^SELECT .* FROM /s)
   }
+})
+
+test.each([0, 1, 2, 3, 4, 5])('walk %i uses an object of each kind after every fault', (number) => {
+  const faults = Array.from({ length: 3 }, () =>
+    buildFaultSteps({ action: 'kill', node: 'leader' }),
+  )
+  const { steps } = drawLongWalk(number, EVERYTHING, number, { faults })
+  const parts = steps
+    .map((step) => (step.kind === 'statement' ? step.statement.sql : `<${step.kind}>`))
+    .join('\n')
+    .split('<fault>')
+  expect(parts).toHaveLength(4)
+  for (const part of parts.slice(1))
+    for (const use of [
+      /^SELECT \* FROM .*[^)]$/m,
+      /^SELECT \* FROM .*\(\)$/m,
+      /^SELECT (?!nextval|CAST)(?:\w+|".*")\(.*?\) AS x$/ms,
+      /^SELECT nextval\(/m,
+      /^SELECT CAST\(.* AS x$/ms,
+    ])
+      expect(part).toMatch(use)
 })

@@ -27,7 +27,7 @@ const USE_OBJECT: Operation = {
   name: 'use-object',
   kind: 'insert',
   weight: 4,
-  run: (turn) => useObject(turn, pickObject(turn)),
+  run: (turn) => void useObject(turn, pickObject(turn)),
 }
 
 export const CREATE_SCHEMA: Operation = {
@@ -169,20 +169,22 @@ function defineType({ types, dice, language }: Turn): Definition {
   return [`AS ${type}`, language.isShared ? {} : { type }]
 }
 
-export function useObject(turn: Turn, object: KnownObject | undefined): void {
+/** Returns whether that succeeded. */
+export function useObject(turn: Turn, object: KnownObject | undefined): boolean {
   const { values, send } = turn
   const { kind, name = '', type } = object ?? {}
-  const drawValue = (): Part => typed(values.draw(type ?? ''))
+  const select = (item: Part): boolean => send(q`SELECT ${item} AS x`, { compare: ONE_ROW })
   if (kind === 'VIEW' || kind === 'MACRO TABLE')
-    send(`SELECT * FROM ${name}${kind === 'VIEW' ? '' : '()'}`, { compare: ANY_ORDER })
-  if (kind === 'MACRO') send(q`SELECT ${name}(${drawValue()}) AS x`, { compare: ONE_ROW })
-  if (kind === 'SEQUENCE' && turn.language.has('setval') && turn.dice.chance(1, 3))
-    send(`SELECT setval(${quoteString(name)}, nextval(${quoteString(name)})) AS x`, {
-      compare: ONE_ROW,
-    })
-  if (kind === 'SEQUENCE') send(`SELECT nextval(${quoteString(name)}) AS x`, { compare: ONE_ROW })
-  if (kind === 'TYPE' && type)
-    send(q`SELECT CAST(${drawValue()} AS ${name}) AS x`, { compare: ONE_ROW })
+    return send(`SELECT * FROM ${name}${kind === 'VIEW' ? '' : '()'}`, { compare: ANY_ORDER })
+  if (kind === 'SEQUENCE') {
+    const next = `nextval(${quoteString(name)})`
+    if (turn.language.has('setval') && turn.dice.chance(1, 3))
+      select(`setval(${quoteString(name)}, ${next})`)
+    return select(next)
+  }
+  if (!type) return false
+  const value = typed(values.draw(type))
+  return select(kind === 'MACRO' ? q`${name}(${value})` : q`CAST(${value} AS ${name})`)
 }
 
 function createSchema(turn: Turn): void {

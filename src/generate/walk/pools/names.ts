@@ -4,6 +4,7 @@ import { pickAny } from '../../swarm.js'
 import type { Language } from '../language.js'
 
 const PLAIN = ['t', 'u', 'id', 'k', 'n', 'v', 'items', 'amount', 'note', 'created_at', '_hidden']
+const PLACEHOLDER_COUNT = 4
 
 /** Names that need quoting, and that servers and clients must preserve exactly. */
 export const UNUSUAL_NAMES = [
@@ -118,9 +119,10 @@ export class Names {
     return names.map(printName)
   }
 
-  /** The guard replaces these names, so they are few and plain. */
+  /** The guard replaces these names, so they are few and plain. It could not tell where USE leads if a schema had the name of a database. */
   drawPlaceholder(kind: 'db' | 'schema'): string {
-    return `\${${kind}:${this.dice.pick(PLAIN.slice(0, 4))}}`
+    const start = kind === 'db' ? 0 : PLACEHOLDER_COUNT
+    return `\${${kind}:${this.dice.pick(PLAIN.slice(start, start + PLACEHOLDER_COUNT))}}`
   }
 
   private drawOutside(taken: readonly string[]): string {
