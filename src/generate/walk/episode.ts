@@ -122,7 +122,7 @@ export class Episode implements Disposable {
     return isDone
   }
 
-  /** Adds a statement that changes no table, and that plain DuckDB cannot execute as the reference does. */
+  /** Adds a statement that changes none of the model's tables, without executing it. */
   add(session: string, sent: Statement): void {
     if (!this.isOver) this.script.steps.push(toStatementStep({ session, statement: sent }))
   }

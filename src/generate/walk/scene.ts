@@ -1,3 +1,4 @@
+import { identifierName } from '../../sql/identifiers.js'
 import type { Dice } from '../dice.js'
 import type { StoredDatabase } from '../storage/storage-steps.js'
 import type { Language } from './language.js'
@@ -110,6 +111,11 @@ export function isInKey({ keys }: Table, { name }: Column): boolean {
 
 export function hasForeignKey({ definition }: Table): boolean {
   return definition.includes('FOREIGN KEY')
+}
+
+/** DuckDB prints the name with quotes only if it needs them. */
+export function isReferencing({ definition }: Table, { name }: Column): boolean {
+  return [name, identifierName(name)].some((one) => definition.includes(`FOREIGN KEY (${one})`))
 }
 
 export function hasSequence({ definition }: Table): boolean {

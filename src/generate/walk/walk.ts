@@ -181,9 +181,13 @@ class Walk {
   private strike(faults: readonly Step[]): void {
     const { walker, episode, session } = this
     for (const one of [...episode.open.keys()]) this.endTransaction(one)
+    const actions = faults.flatMap((step) => (step.kind === 'fault' ? step.fault.action : []))
+    // A temporary table could keep the server from compacting its log.
+    const carries = !actions.includes('fill-log') && !actions.includes('start-recovery')
+    const carried = carries ? this.stageRows() : []
     episode.script.steps.push(...faults)
-    if (faults.some((step) => step.kind === 'fault' && step.fault.action === 'start-recovery'))
-      return
+    if (actions.includes('start-recovery')) return
+    for (const store of carried) store()
     const turn = walker.createTurn(session)
     for (const object of episode.objects.filter(({ isLasting }) => isLasting)) {
       if (useObject(turn, object) || this.options.privacy === 'scratch') continue
@@ -191,6 +195,26 @@ class Walk {
       useHome(turn)
       useObject(turn, object)
     }
+  }
+
+  /**
+   * Fills a temporary table on two nodes. Returns the functions that store its rows, which a session that survives
+   * must still be able to do. The model does not know these tables, so nothing changes them.
+   */
+  private stageRows(): readonly (() => void)[] {
+    const { episode, session } = this
+    const sessions = episode.script.sessions.filter(
+      ({ name }) => name === session || name === 'peer',
+    )
+    return sessions.map(({ name }) => {
+      const number = episode.script.steps.length
+      const add = (sql: string): void => episode.add(name, statement(sql))
+      add(`CREATE TEMP TABLE staged_${number} AS SELECT ${number} AS n`)
+      return () => {
+        add(`CREATE TABLE stored_${number} AS SELECT n FROM staged_${number}`)
+        add(`DROP TABLE IF EXISTS staged_${number}`)
+      }
+    })
   }
 
   private move(): void {

@@ -129,6 +129,7 @@ test.each([0, 1, 2, 3, 4, 5])('walk %i uses an object of each kind after every f
       /^SELECT \* FROM .*[^)]$/m,
       /^SELECT \* FROM .*\(\)$/m,
       /^SELECT (?!nextval|CAST)(?:\w+|".*")\(.*?\) AS x$/ms,
+      /^CREATE TABLE \w+ AS SELECT n FROM staged_/m,
       /^SELECT nextval\(/m,
       /^SELECT CAST\(.* AS x$/ms,
     ])

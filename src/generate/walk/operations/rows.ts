@@ -5,6 +5,7 @@ import {
   type Column,
   hasSequence,
   isInKey,
+  isReferencing,
   listNames,
   listStored,
   MANY_ROWS,
@@ -17,9 +18,9 @@ const NEW_KEY_ATTEMPTS = 4
 
 export function drawCell(scene: Scene, column: Column): Value {
   const { dice, values, table, tables, language } = scene
-  const { type, allowed, name } = column
+  const { type, allowed } = column
   if (allowed) return { type, text: pickAny(dice, allowed) ?? null }
-  if (table.definition.includes(`FOREIGN KEY (${name})`) && dice.chance(7, 8)) {
+  if (isReferencing(table, column) && dice.chance(7, 8)) {
     const keys = tables
       .filter((one) => one !== table)
       .flatMap((one) => one.columns.filter((key) => key.type === type && isInKey(one, key)))
@@ -103,7 +104,10 @@ export function drawColumns({ table, dice }: Scene, isOrdered = true): readonly 
 export function drawSet(scene: Scene, scope: readonly Column[]): Part {
   const { table, dice, language } = scene
   // PostgreSQL checks keys after each row, and DuckDB after each vector.
-  const others = listStored(table).filter((one) => !isInKey(table, one))
+  // DuckDB 1.5 also accepts some updates that break a foreign key.
+  const others = listStored(table).filter(
+    (one) => !isInKey(table, one) && !(language.isShared && isReferencing(table, one)),
+  )
   const setsKeys = !language.isShared && (others.length === 0 || dice.chance(1, 5))
   const settable = setsKeys ? listStored(table) : others
   const columns = pickSome(dice, settable, dice.pick([1, 2, 2, 8]))
