@@ -20,7 +20,11 @@ export function drawWalkFaults(
   const later = ofLeader.length > 0 ? ofLeader : others.length > 0 ? others : [carrier]
   const resolve = (name: string): readonly Fault[] => resolveScenario(name, context)
   const series = Array.from({ length: SERIES_FAULTS }, () => resolve(dice.pick(later)))
-  const faults = [carrier, carrier].flatMap(resolve).concat(series.flat().slice(0, SERIES_FAULTS))
+  // Unlike the leader's faults, this one leaves the sessions their temporary tables.
+  const restart = ofLeader.length > 0 ? others.filter((name) => name === 'kill-follower') : []
+  const faults = [carrier, carrier, ...restart]
+    .flatMap(resolve)
+    .concat(series.flat().slice(0, SERIES_FAULTS))
   const groups = faults.flatMap((fault, at): readonly (readonly Fault[])[] =>
     at === 0 ? [[fault, { action: 'fill-log' }]] : [[fault], [{ action: 'start-recovery' }]],
   )

@@ -183,7 +183,7 @@ class Walk {
     for (const one of [...episode.open.keys()]) this.endTransaction(one)
     const actions = faults.flatMap((step) => (step.kind === 'fault' ? step.fault.action : []))
     // A temporary table could keep the server from compacting its log.
-    const carries = !actions.includes('fill-log') && !actions.includes('start-recovery')
+    const carries = !actions.some((one) => /^(?:fill-log|start-recovery|use-recovered)$/.test(one))
     const carried = carries ? this.stageRows() : []
     episode.script.steps.push(...faults)
     if (actions.includes('start-recovery')) return

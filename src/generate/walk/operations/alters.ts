@@ -3,7 +3,7 @@ import { anyDuckType, type DuckType } from '../../../values/types/duck-type.js'
 import { describeType } from '../../columns/types.js'
 import { pickAny, pickSome } from '../../swarm.js'
 import { defineStatement, mayMoveTable, type Operation, type Turn } from '../operation.js'
-import { drawExpression } from '../pools/expressions.js'
+import { convert, drawExpression } from '../pools/expressions.js'
 import { printName } from '../pools/names.js'
 import { isWidening } from '../pools/types.js'
 import { type Column, hasSequence, isInKey, listNames } from '../scene.js'
@@ -92,9 +92,9 @@ function changeType(turn: Turn, column: Column): Part {
   if (type === 'VARCHAR' && dice.chance(2, 3)) return words(head, sql)
   // DuckDB 1.5.6 keeps NOT NULL even if USING gives NULL.
   if (column.isRequired) return wider && words(head, wider)
-  const using = dice.chance(2, 3)
-    ? `TRY_CAST(${column.name} AS ${type})`
-    : drawExpression(turn, type, table.columns, 0)
+  const using =
+    (dice.chance(2, 3) && convert(column.name, type)) ||
+    drawExpression(turn, type, table.columns, 0)
   return words(head, sql, 'USING', using)
 }
 

@@ -4,7 +4,7 @@ import { ONE_ROW } from '../../comparisons.js'
 import { pickAny, pickWeighted } from '../../swarm.js'
 import { asParameter } from '../../writer.js'
 import type { Operation, Turn, Write } from '../operation.js'
-import { drawFilter, typed } from '../pools/expressions.js'
+import { convert, drawFilter, typed } from '../pools/expressions.js'
 import { drawVolatileCall } from '../pools/volatile.js'
 import { type Part, printSql, q, type Value } from '../sql.js'
 import { CREATE_TABLE_AS } from './tables.js'
@@ -55,9 +55,9 @@ export const SESSION_OPERATIONS: readonly Operation[] = [
 function writeWithSetting(turn: Turn): void {
   const { dice, table, send, episode, session } = turn
   const [name, usual, other, expression] = dice.pick([...SESSION_SETTINGS, TIME_ZONE])
-  if (episode.open.has(session) || !send(`SET ${name} = ${other}`, OPTIONAL)) return
   const column = dice.pick(table.columns)
-  const value = `TRY_CAST((${expression})::VARCHAR AS ${column.type})`
+  const value = convert(`(${expression})::VARCHAR`, column.type)
+  if (!value || episode.open.has(session) || !send(`SET ${name} = ${other}`, OPTIONAL)) return
   send(q`UPDATE ${table.name} SET ${column.name} = ${value} WHERE ${drawFilter(turn)}`, OPTIONAL)
   send(`SET ${name} = ${usual}`, OPTIONAL)
 }

@@ -68,10 +68,13 @@ export function drawExpression(
   )
   if (alike && dice.chance(3, 4)) return alike.name
   const other = language.has('plain') && dice.chance(1, 3) && pickAny(dice, scope)
-  if (!other) return typed(values.draw(type, dice.chance(1, 2)))
-  return type === 'VARCHAR'
-    ? `CAST(${other.name} AS VARCHAR)`
-    : `TRY_CAST(${other.name} AS ${type})`
+  return (other && convert(other.name, type)) || typed(values.draw(type, dice.chance(1, 2)))
+}
+
+/** A cast that cannot fail. If it gives NULL, DuckDB 1.5 can leave the parts of a nested value uninitialized, and crash at times. */
+export function convert(sql: string, type: string): string | undefined {
+  if (type === 'VARCHAR') return `CAST(${sql} AS VARCHAR)`
+  return /\b(?:UNION|STRUCT|MAP)\(|\[\d/.test(type) ? undefined : `TRY_CAST(${sql} AS ${type})`
 }
 
 /** An expression that gives each number `i` its own value, if the type has enough. */
