@@ -33,13 +33,14 @@ const USUAL: readonly string[] = [
   'update',
   'delete',
   'create-table',
+  'rename-table',
   'drop-table',
   'attach',
 ]
 
 /**
  * Gives an episode its own operations and mix. With only a few of them, a rare sequence of three or four
- * becomes likely. The first family has the writes, starting with INSERT, and is never left out.
+ * becomes likely. The first family has the writes, starting with INSERT. It and the second are never left out.
  */
 export function drawSubset(families: readonly Family[], walker: Walker): readonly Family[] {
   const { dice } = walker.pools
@@ -53,7 +54,7 @@ export function drawSubset(families: readonly Family[], walker: Walker): readonl
       )
       return {
         operations: [...enabled],
-        weight: weight * (at === 0 ? 2 : dice.pick([0, 1, 2, 2, 6])),
+        weight: weight * (at === 0 ? 2 : dice.pick(at === 1 ? [1, 2, 2, 6] : [0, 1, 2, 2, 6])),
       }
     })
     .filter(({ operations, weight }) => operations.length > 0 && weight > 0)

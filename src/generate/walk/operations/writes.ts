@@ -89,7 +89,10 @@ function drawValues(scene: Scene, colliding?: readonly string[]): Part {
   const lacksOne = stored.some((one) => isNeeded(one) && !listNames(some).includes(one.name))
   const columns = lacksOne ? stored : some
   const count = table.countRows() === 0 ? 2 + dice.below(4) : undefined
-  const isQuery = !hasSequence(table) && scene.uses('rows-from-union', colliding ? 2 : 6)
+  // The order of a query's rows decides a tie, and a node may change it.
+  const isQuery =
+    (scene.allowsTies && colliding && dice.chance(2, 3)) ||
+    (!hasSequence(table) && scene.uses('rows-from-union', 5))
   const rows = drawRows(scene, columns, { count, colliding }).map((row) =>
     row.map((value, at) => {
       const column = columns[at]

@@ -16,7 +16,7 @@ export interface DrawnType {
 /** PostgreSQL allows 63 bytes. */
 const LABEL_LENGTH_MAX = 20
 
-const COMMON = ['INTEGER', 'INTEGER', 'BIGINT', 'VARCHAR', 'VARCHAR']
+const COMMON = ['INTEGER', 'INTEGER', 'BIGINT', 'VARCHAR']
 
 /** Other declarations of the same type. PostgreSQL gives most of them another meaning. */
 const SPELLINGS: Readonly<Record<string, readonly string[]>> = {
@@ -61,7 +61,7 @@ export class Types {
   ) {
     const rareCount = dice.pick([0, 2, 4, 8])
     this.usual = [
-      ...Array.from({ length: 3 }, () => dice.pick(COMMON)),
+      ...['VARCHAR', dice.pick(COMMON), dice.pick(COMMON)],
       ...Array.from({ length: rareCount }, () => this.drawFresh(2)),
     ]
   }

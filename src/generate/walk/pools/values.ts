@@ -69,11 +69,13 @@ const LIKE_JSON = [
 const ODD_TEXTS = ['\r\n', '\u0001\u001f\u007f', '\ufffd', '\u2028', '007', '+1', '0x1F', '1e3']
 
 /** Beyond the lengths from which PostgreSQL and DuckDB store a text apart from its row. */
-const LONG_TEXTS = [2100, 4200].flatMap((length) => [
+const LONG_LENGTHS = [2100, 4200] as const
+const LONG_TEXTS = LONG_LENGTHS.flatMap((length) => [
   ''.padEnd(length, 'long text '),
   `"${''.padEnd(length, 'x')}"`,
 ])
 const LONG_LIST = 300
+const isLong = ({ length }: string): boolean => length >= LONG_LENGTHS[0]
 
 const SAMPLES_PER_TYPE = 6
 const CONTAINERS: readonly string[] = ['LIST', 'ARRAY', 'STRUCT', 'MAP']
@@ -123,6 +125,7 @@ export class Values {
   private readonly usual = new Map<string, readonly string[]>()
   private readonly usualPercent: number
   private readonly nullPercent: number
+  private readonly longPercent: number
 
   constructor(
     private readonly language: Language,
@@ -130,6 +133,7 @@ export class Values {
   ) {
     this.usualPercent = dice.pick([30, 60, 90])
     this.nullPercent = dice.pick([5, 15, 35])
+    this.longPercent = dice.pick([0, 40])
   }
 
   draw(type: string, mayBeNull = true): Value {
@@ -154,7 +158,8 @@ export class Values {
     if (parsed.id === 'ENUM') return dice.pick(parsed.labels)
     if (CONTAINERS.includes(parsed.id)) return this.drawNested(parsed)
     const groups = listAccepted(type, language)
-    const group = dice.chance(1, 3) ? groups[0] : pickAny(dice, groups)
+    const long = dice.chance(this.longPercent, 100) && groups.find((one) => one.every(isLong))
+    const group = long || (dice.chance(1, 3) ? groups[0] : pickAny(dice, groups))
     return group ? dice.pick(group) : null
   }
 
@@ -172,7 +177,7 @@ export class Values {
       case 'LIST':
         // DuckDB reads a list of JSON values as JSON.
         if (type.child.name === 'JSON') return `[${repeat(() => this.draw('JSON').text ?? 'null')}]`
-        if (isInteger(type.child.name) && dice.chance(1, 12))
+        if (isInteger(type.child.name) && dice.chance(this.longPercent, 100))
           return `[${repeat(() => drawPart(type.child), LONG_LIST)}]`
         return `[${repeat(() => drawPart(type.child))}]`
       case 'ARRAY':
