@@ -116,7 +116,11 @@ function dropNotNull(turn: Turn, fallback: Column): Part {
 }
 
 function addPrimaryKey(turn: Turn): Part {
-  const key = listNames(pickSome(turn.dice, listIndexable(turn, turn.table.columns), 2))
+  const { table, dice } = turn
+  if (table.definition.includes('PRIMARY KEY') && dice.chance(7, 8)) return undefined
+  const indexable = listIndexable(turn, table.columns)
+  const unique = indexable.filter(({ texts }) => new Set(texts()).size === table.countRows())
+  const key = listNames(pickSome(dice, unique.length > 0 ? unique : indexable, 2))
   const name = turn.uses('named-constraint') && `CONSTRAINT ${turn.names.drawNew()}`
   return key.length > 0 && words('ADD', name, q`PRIMARY KEY (${key})`)
 }
