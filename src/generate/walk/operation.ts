@@ -47,10 +47,9 @@ export interface DrawnWrite extends Pick<Statement, 'compare'> {
   readonly sql: Part
 }
 
-/** Renaming or replacing either side of a foreign key can leave DuckDB with a table that cannot be dropped, and a checkpoint that never ends. */
-export function mayMoveTable({ privacy, tables, objects }: Turn): boolean {
-  const isInMemory = privacy === 'scratch' && !objects.some(({ stored }) => stored)
-  return isInMemory || !tables.some(hasForeignKey)
+/** Renaming or replacing either side of a foreign key can leave DuckDB with a table that cannot be dropped, and with checkpoints and exports that never end. */
+export function mayMoveTable({ tables }: Turn): boolean {
+  return !tables.some(hasForeignKey)
 }
 
 /** Defines an operation that sends one statement, or nothing if `draw` returns nothing. */

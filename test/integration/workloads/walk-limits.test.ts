@@ -1,8 +1,15 @@
 import { expect, test } from 'vitest'
-import { DISPOSABLE_DATABASE, type Plan, SCRATCH_DATABASE } from '../../../src/core/plan.js'
+import {
+  DISPOSABLE_DATABASE,
+  type Plan,
+  SCRATCH_DATABASE,
+  toStatementStep,
+} from '../../../src/core/plan.js'
+import { statement } from '../../../src/core/statement.js'
 import { findExclusiveAccessReason } from '../../../src/runner/exclusive-access.js'
 import { listIdentifiers } from '../../../src/sql/identifiers.js'
 import { significantTokens } from '../../../src/sql/lexer.js'
+import { withPrivateDatabase } from '../../../src/targets/duckdb/private-database.js'
 import { drawLongWalk } from '../../../workloads/typed-mutations/walks.js'
 import { listForeignSchemas } from '../../unit/workloads/plan-rules.js'
 import { EVERYTHING, POSTGRES, Sample } from '../../unit/workloads/samples.js'
@@ -62,15 +69,6 @@ const LIMITS: Readonly<Record<string, FindViolations>> = {
       return name !== undefined && used.size === used.add(name).size
     })
   },
-  'renames a table that has a foreign key': (all) => {
-    const children = new Set<string>()
-    const failed = (at: number, name: string) =>
-      !all.slice(at + 1).some(({ target }) => target === name)
-    return all.filter(({ sql, target }, at) => {
-      if (/^CREATE .* REFERENCES /s.test(sql) && !failed(at, target)) children.add(target)
-      return children.has(target) && readNewName(sql) !== undefined
-    })
-  },
   'redefines an object': (all) =>
     all.filter(({ sql }) =>
       new RegExp(`^(?:CREATE OR REPLACE|ALTER) ${OBJECT} |^DROP ${OBJECT} .* CASCADE$`).test(sql),
@@ -91,6 +89,39 @@ test.for(Object.entries(LIMITS))('only a scratch database gets a statement that 
     expect(SCRATCH.filter((plan) => find(listWalked(plan)).length > 0).at(0).features).toContain(
       SCRATCH_DATABASE,
     )
+})
+
+const DANGLING_KEYS = toStatementStep({
+  session: 'watcher',
+  statement: statement(`FROM duckdb_constraints() ANTI JOIN duckdb_tables() AS parent
+    ON parent.table_name = referenced_table WHERE constraint_type = 'FOREIGN KEY'`),
+})
+
+/** Executes a plan, and returns the statements after which a foreign key has no parent. */
+function findBrokenKeys({ steps }: Pick<Plan, 'steps'>): Promise<readonly string[]> {
+  return withPrivateDatabase('guarded', async (run) => {
+    const found: string[] = []
+    for (const step of steps) {
+      await run(step)
+      const sql = step.kind === 'statement' ? step.statement.sql : ''
+      const keys = /RENAME TO|OR REPLACE|DROP|COMMIT/.test(sql) && (await run(DANGLING_KEYS))
+      if (keys && (keys.kind !== 'rows' || keys.rows.length > 0)) found.push(sql)
+    }
+    return found
+  })
+}
+
+test('a foreign key keeps its parent even in a scratch database, because DuckDB would loop forever', async () => {
+  const steps = [
+    'CREATE TABLE p (k INT PRIMARY KEY)',
+    'CREATE TABLE c (k INT REFERENCES p (k))',
+    'ALTER TABLE c ADD n INT',
+    'ALTER TABLE p RENAME TO q',
+  ].map((sql) => toStatementStep({ session: 'a', statement: statement(sql) }))
+  expect(await findBrokenKeys({ steps })).toEqual(['ALTER TABLE p RENAME TO q'])
+  const withKeys = SCRATCH.filter(({ features }) => features.includes('foreign-key'))
+  for (const plan of IS_ALL ? [...withKeys.take(10), ...listShared()] : SHARED.take(2))
+    expect(await findBrokenKeys(plan)).toEqual([])
 })
 
 test('a disposable database gets scans of deleted rows, and the case then runs alone', () => {

@@ -133,7 +133,7 @@ function drawReference(
   columns: readonly Column[],
   prefix: string,
 ): readonly Constraint[] {
-  const { dice, tables, privacy } = turn
+  const { dice, tables } = turn
   const pairs = tables
     .filter(
       (one) => one.prefix === '' && prefix === '' && !one.isTemporary && /^\w+$/.test(one.name),
@@ -145,8 +145,8 @@ function drawReference(
           columns.filter(({ type }) => type === key.type).map((own) => ({ parent, key, own })),
         ),
     )
-  const isAlone = privacy === 'scratch' || turn.episode.open.size === 0
-  if (!isAlone || pairs.length === 0 || !turn.uses('foreign-key', 2)) return []
+  // A transaction that does not see the key could rename one of its tables.
+  if (turn.episode.open.size > 0 || pairs.length === 0 || !turn.uses('foreign-key', 2)) return []
   const { parent, key, own } = dice.pick(pairs)
   const inColumn = `REFERENCES ${parent.name} (${key.name})`
   return [{ columns: [own.name], inColumn, inTable: `FOREIGN KEY (${own.name}) ${inColumn}` }]

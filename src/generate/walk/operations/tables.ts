@@ -9,9 +9,7 @@ const TABLES_MAX = 4
 
 export const CREATE_TABLE: Operation = defineStatement(
   'create-table',
-  (turn) =>
-    turn.tables.length < TABLES_MAX &&
-    drawCreate(turn, (prefix) => drawTableElements(turn, prefix)),
+  (turn) => turn.tables.length < TABLES_MAX && drawCreate(turn, drawTableElements),
   { weight: 3 },
 )
 
@@ -46,12 +44,14 @@ export const TABLE_OPERATIONS: readonly Operation[] = [
   ),
 ]
 
-function drawCreate(turn: Turn, drawBody: (prefix: string) => Part): Part {
+function drawCreate(turn: Turn, drawBody: (turn: Turn, prefix: string) => Part): Part {
   const { dice, language, names } = turn
   const isTemporary = !language.isLake && turn.tables.length > 0 && turn.uses('temporary-table', 4)
   const prefix = isTemporary ? '' : turn.drawPrefix()
   const head = ['CREATE', isTemporary && 'TEMP', 'TABLE', dice.chance(1, 8) && 'IF NOT EXISTS']
-  return words(...head, `${prefix}${names.drawNew()}`, drawBody(prefix))
+  // DuckDB 1.5 lets a temporary table reference a stored one, whose writes then fail with an internal error.
+  const own = isTemporary ? { ...turn, tables: [] } : turn
+  return words(...head, `${prefix}${names.drawNew()}`, drawBody(own, prefix))
 }
 
 function drawCopy(turn: Turn): Part {
@@ -77,7 +77,7 @@ function drawReplacement(turn: Turn): Part {
   if (privacy === 'shared' || !mayMoveTable(turn)) return undefined
   const body = dice.chance(1, 2)
     ? drawCopy(turn)
-    : drawTableElements({ ...turn, tables: privacy === 'scratch' ? turn.tables : [] }, table.prefix)
+    : drawTableElements({ ...turn, tables: [] }, table.prefix)
   return words('CREATE OR REPLACE', table.isTemporary && 'TEMP', 'TABLE', table.name, body)
 }
 
