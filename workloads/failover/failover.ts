@@ -152,9 +152,14 @@ function generateLeaderSeries(
   context: WorkloadContext,
 ): fc.Arbitrary<Plan> {
   const clients = generateSeriesClients(context, { hasLake: false })
+  // A sequential case pauses until the node is back, so only a series shows that it returns under load.
+  const rebuild = listScenarios(context).filter((name) => name === 'rebuild-follower')
   return fc.tuple(clients, fc.integer()).map(([plan, seed]) => {
-    const series = drawLeaderSeries(names, diceOf(seed))
-    return addFaultInjectionClient(plan, { series, ...LEADER_SERIES_WRITES }, names)
+    const series = [...rebuild, drawLeaderSeries(names, diceOf(seed))].join(' ')
+    return addFaultInjectionClient(plan, { series, ...LEADER_SERIES_WRITES }, [
+      ...rebuild,
+      ...names,
+    ])
   })
 }
 

@@ -44,9 +44,11 @@ function generateTurn(workload: Workload, names: readonly string[], index: numbe
   return planOfCase(workload, { ...context, faults: names }, { seed: 1n, index })
 }
 
-test('the leader series has a dozen short rounds without a rebuild, and repeats each scenario on one node', () => {
+test('the leader series rebuilds a follower, then has a dozen short rounds, and repeats each scenario on one node', () => {
   const names = [...faults, 'pause-leader', 'rebuild-leader']
-  expect(listRounds(generateTurn(failoverFromLeaderSeries, names, 0)).toSorted()).toEqual(
+  const [first, ...later] = listRounds(generateTurn(failoverFromLeaderSeries, names, 0))
+  expect(first).toBe('rebuild-follower')
+  expect(later.toSorted()).toEqual(
     ['kill-leader', 'pause-leader'].flatMap((name) => [
       ...Array<string>(5).fill(`${name}+short`),
       `${name}+twice`,
