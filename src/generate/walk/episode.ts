@@ -1,4 +1,4 @@
-import type { Outcome } from '../../core/outcome.js'
+import type { Outcome, Row } from '../../core/outcome.js'
 import { type SessionSpec, type Step, toStatementStep } from '../../core/plan.js'
 import { type Statement, statement } from '../../core/statement.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -32,6 +32,8 @@ export interface SendOptions {
   readonly failsEverywhere?: boolean
   /** A failure has an effect that the plan must not have. */
   readonly mustSucceed?: boolean
+  /** The statement is undone unless this query succeeds after it. */
+  readonly check?: string
 }
 
 /**
@@ -51,10 +53,7 @@ export class Episode implements Disposable {
   private readonly errors = new Set<string>()
   /** The steps that the model has executed. */
   private readonly executed: Step[] = []
-  private readonly catalog = new Catalog((session, sql) => {
-    const outcome = this.execute(toStatementStep({ session, statement: statement(sql) }))
-    return outcome?.kind === 'rows' ? outcome.rows : undefined
-  })
+  private readonly catalog = new Catalog((session, sql) => this.query(session, sql))
 
   constructor(
     private readonly language: Language,
@@ -95,6 +94,10 @@ export class Episode implements Disposable {
     const kind = statementKind(sent.sql)
     const outcome = this.execute(step)
     if (outcome?.kind === 'rows' || outcome?.kind === 'done') {
+      if (options.check && !this.query(session, options.check)) {
+        this.rewind()
+        return false
+      }
       if (kind === 'BEGIN') this.open.set(session, { hasOwnTables: this.open.size > 0 })
       else if (kind === 'COMMIT' || kind === 'ROLLBACK') this.endTransaction(session, kind)
       else if (!/^(?:SELECT|SET|RESET|COMMENT|PREPARE)$/.test(kind))
@@ -149,9 +152,7 @@ export class Episode implements Disposable {
     const { session } = step
     const kind = statementKind(step.statement.sql)
     const transaction = this.open.get(session)
-    const probe = toStatementStep({ session, statement: statement('SELECT 1') })
-    if (transaction && kind !== 'COMMIT')
-      transaction.isAborted = this.execute(probe)?.kind !== 'rows'
+    if (transaction && kind !== 'COMMIT') transaction.isAborted = !this.query(session, 'SELECT 1')
     const hasEffect = transaction && (transaction.isAborted || kind === 'COMMIT')
     if (kind === 'COMMIT') this.endTransaction(session, 'ROLLBACK')
     const error = `${kind} ${message.split(/["'\d\n]/, 1)[0]}`
@@ -203,6 +204,12 @@ export class Episode implements Disposable {
     askModel({ op: 'open', library: this.language.library })
     for (const step of this.executed) this.execute(step)
     this.redefine()
+  }
+
+  /** Undefined if the query fails. */
+  private query(session: string, sql: string): readonly Row[] | undefined {
+    const outcome = this.execute(toStatementStep({ session, statement: statement(sql) }))
+    return outcome?.kind === 'rows' ? outcome.rows : undefined
   }
 
   private execute(step: Step): Outcome | undefined {

@@ -217,6 +217,11 @@ export class Walker implements Disposable {
       mayFail,
       failsEverywhere,
       mustSucceed,
+      // Not every write computes the generated columns, and a row that has no value for one makes its table unreadable.
+      check:
+        isDml(kind) && table.columns.some(({ isGenerated }) => isGenerated)
+          ? `SELECT count(COLUMNS(*)::VARCHAR) FROM ${table.name}`
+          : undefined,
     })
     // A walk with a focus does not claim to cover the types that it happens to draw.
     if (isDone && isDml(kind) && !pools.language.isLake && !this.settings.hasTrait)

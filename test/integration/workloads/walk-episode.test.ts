@@ -70,6 +70,18 @@ test('a failure that must not have an effect is undone by starting again', () =>
   expect(episode.listTables('a')?.[0]?.columns[0]?.texts()).toEqual(['1'])
 })
 
+test('a write that leaves its table unreadable is undone', () => {
+  using episode = startEpisode()
+  const create = 'CREATE TABLE t (k INT, g INT AS (k + 1))'
+  const merge = (k: number) =>
+    `MERGE INTO t USING (SELECT ${k} AS n) ON true WHEN MATCHED THEN UPDATE SET k = n`
+  episode.sendSql(create, 'INSERT INTO t VALUES (0)')
+  const send = (k: number) => episode.send('a', statement(merge(k)), { check: 'SELECT g FROM t' })
+  expect([send(1), send(2147483647)]).toEqual([true, false])
+  expect(episode.listSent()).toEqual([create, 'INSERT INTO t VALUES (0)', merge(1)])
+  expect(episode.listTables('a')?.[0]?.columns[1]?.texts()).toEqual(['2'])
+})
+
 test('an episode notices a database file whose checkpoint never ends', () => {
   using episode = startEpisode()
   episode.objects = [{ kind: 'DATABASE', name: '${db:f}' }]

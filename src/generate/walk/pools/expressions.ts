@@ -71,10 +71,15 @@ export function drawExpression(
   return (other && convert(other.name, type)) || typed(values.draw(type, dice.chance(1, 2)))
 }
 
-/** A cast that cannot fail. If it gives NULL, DuckDB 1.5 can leave the parts of a nested value uninitialized, and crash at times. */
+/**
+ * A cast that cannot fail. In DuckDB 1.5, TRY_CAST to GEOMETRY can, and one that gives NULL can leave the parts of a
+ * nested value uninitialized, which crashes at times.
+ */
 export function convert(sql: string, type: string): string | undefined {
   if (type === 'VARCHAR') return `CAST(${sql} AS VARCHAR)`
-  return /\b(?:UNION|STRUCT|MAP)\(|\[\d/.test(type) ? undefined : `TRY_CAST(${sql} AS ${type})`
+  return /\b(?:UNION|STRUCT|MAP)\(|\[\d|GEOMETRY/.test(type)
+    ? undefined
+    : `TRY_CAST(${sql} AS ${type})`
 }
 
 /** An expression that gives each number `i` its own value, if the type has enough. */
