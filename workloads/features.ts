@@ -38,19 +38,19 @@ ducklake-metadata add-column add-data-files add-field attach-existing attach-hid
   upkeep-reads whole-file-delete writer-waited
 ducklake-client add-column alter-default alter-struct-field alter-type attach attach-again
   attach-inlining attach-read-only checked-writes checkpoint cleanup comment commit commit-message
-  conflict count create-table create-table-as default-value default-values delete delete-using
-  drop-column drop-not-null drop-object drop-table duplicate-rows expire filter flush
+  concurrent-writers conflict count create-table create-table-as default-value default-values delete
+  delete-using drop-column drop-not-null drop-object drop-table duplicate-rows expire filter flush
   generated-query history-in-transaction initial-option insert insert-by-name insert-select
   literal-without-cast macro many-columns merge merge-adjacent merge-by-source merge-shorthand
   modelled-reads not-null order-by partition read read-as-text rename-column rename-object
-  rename-table rewrite rollback rows-from-union schema set-not-null set-option snapshots sort table-changes
-  table-macro table-replaced time-travel time-travel-by-time truncate update update-from
-  update-tuple upkeep-rolled-back use-object view write-many write-with-cte
-attach-storm aggregate attach attach-file attach-read-only checkpoint commit concurrent-writers copy-database
-  create-table create-table-as delete delete-using described-table detach drop-index drop-table
-  filter generated-query index insert insert-select key-update list-databases merge null-order
-  overlapping-transactions parquet-round-trip read reconnect reopen rollback schema search-path storage truncate update
-  update-from upsert use use-home wal-replay write-many
+  rename-table rewrite rollback rows-from-union schema set-not-null set-option snapshots sort
+  table-changes table-macro table-replaced time-travel time-travel-by-time truncate update
+  update-from update-tuple upkeep-rolled-back use-object view write-many write-with-cte
+attach-storm aggregate attach attach-file attach-read-only checkpoint commit concurrent-writers
+  copy-database create-table create-table-as delete delete-using described-table detach drop-index
+  drop-table filter generated-query index insert insert-select key-update list-databases merge
+  null-order overlapping-transactions parquet-round-trip read reconnect reopen rollback schema
+  search-path storage truncate update update-from upsert use use-home wal-replay write-many
 typed-mutations add-column add-primary-key aggregate alter-default alter-struct-field alter-type
   attach attach-file attach-read-only batch check checked-writes checkpoint comment commit
   concurrent-writers copy-database copy-in copy-in-binary copy-in-csv copy-in-text create-table
@@ -61,11 +61,11 @@ typed-mutations add-column add-primary-key aggregate alter-default alter-struct-
   insert-select integrity-checks key-update list-databases literal-without-cast macro many-columns
   merge merge-by-source merge-shorthand named-constraint not-null null-order
   overlapping-transactions parameter parquet-round-trip prepare-in-sql read reconnect rename-column
-  rename-object rename-table reopen repeated-write returning rollback rows-from-union schema scratch-database search-path
-  sequence session-setting session-variable set-not-null storage table-macro
-  table-replaced temporary-object temporary-table truncate type-array type-bigint type-bignum
-  type-bit type-blob type-boolean type-date type-decimal type-double type-enum type-float
-  type-geometry type-hugeint type-integer type-interval type-json type-list type-map
+  rename-object rename-table reopen repeated-write returning rollback rows-from-union schema
+  scratch-database search-path sequence session-setting session-variable set-not-null storage
+  table-macro table-replaced temporary-object temporary-table truncate type-array type-bigint
+  type-bignum type-bit type-blob type-boolean type-date type-decimal type-double type-enum
+  type-float type-geometry type-hugeint type-integer type-interval type-json type-list type-map
   type-nested-list type-smallint type-struct type-time type-time-ns type-timestamp type-timestamp-ms
   type-timestamp-ns type-timestamp-s type-timestamptz type-timetz type-tinyint type-ubigint
   type-uhugeint type-uinteger type-union type-usmallint type-utinyint type-uuid type-varchar
