@@ -204,7 +204,6 @@ const SQL_READING: readonly (readonly [
       'src/compare/tags.ts',
       'src/generate/walk/operations/objects.ts',
       'src/generate/walk/operations/sessions.ts',
-      'src/generate/walk/subset.ts',
       'workloads/features.ts',
       'workloads/typed-mutations/list/lasting-objects.ts',
       'src/lab/pgwire/connection.ts',

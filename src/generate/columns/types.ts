@@ -109,3 +109,5 @@ export function describeType(name: string): Omit<ScalarType, 'edges' | 'ordinary
   const kind = name.endsWith(']') ? 'list' : /^\w*/.exec(name)?.[0].toLowerCase()
   return byName.get(name) ?? defineNestedType(name, `type-${kind}`, [])
 }
+
+export const isInteger = (type: string): boolean => /^(?:\w*INT|U?INTEGER)$/.test(type)

@@ -2,7 +2,7 @@ import type { SessionSpec } from '../../core/plan.js'
 import type { Statement } from '../../core/statement.js'
 import type { WorkloadContext } from '../../core/workload.js'
 import { listIdentifiers } from '../../sql/identifiers.js'
-import { isDml } from '../../sql/statement-classes.js'
+import { changesSchema, isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { describeType } from '../columns/types.js'
 import type { Dice } from '../dice.js'
@@ -211,7 +211,7 @@ export class Walker implements Disposable {
       (text.includes('nextval(') ||
         (hasSequence(table) && /\b(?:INSERT|COPY)\b/.test(text)) ||
         (kind === 'EXECUTE' && episode.objects.some((one) => one.kind === 'SEQUENCE')))
-    const mustSucceed = draws && !/^(?:SELECT|(?:CREATE|ALTER) TABLE)$/.test(kind)
+    const mustSucceed = draws && kind !== 'SELECT' && !changesSchema(kind)
     if ((draws && episode.open.has(session)) || (mustSucceed && !episode.canRewind)) return false
     const isDone = episode.send(session, sent, {
       mayFail,

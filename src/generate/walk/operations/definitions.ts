@@ -1,10 +1,10 @@
 import { quoteString } from '../../../sql/identifiers.js'
-import { describeType } from '../../columns/types.js'
+import { describeType, isInteger } from '../../columns/types.js'
 import { VOLATILE_COLUMN } from '../../combinations/combination.js'
 import { pickAny, pickSome, shuffle } from '../../swarm.js'
 import type { Turn } from '../operation.js'
 import { drawExpression, typed } from '../pools/expressions.js'
-import { type DrawnType, isComparable, isInteger } from '../pools/types.js'
+import { type DrawnType, isComparable } from '../pools/types.js'
 import { type Column, listNames, type Scene } from '../scene.js'
 import { type Part, q, words } from '../sql.js'
 

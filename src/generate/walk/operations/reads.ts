@@ -1,10 +1,11 @@
+import { isInteger } from '../../columns/types.js'
 import { ANY_ORDER, ONE_ROW, ORDERED } from '../../comparisons.js'
 import { createQueryGenerator } from '../../queries/given-tables.js'
 import { pickSome } from '../../swarm.js'
 import { literal } from '../../writer.js'
 import type { Operation, Turn } from '../operation.js'
 import { drawFilter } from '../pools/expressions.js'
-import { isExact, isInteger } from '../pools/types.js'
+import { isExact } from '../pools/types.js'
 import { listNames, MANY_ROWS, selectAll, type Table } from '../scene.js'
 import { q } from '../sql.js'
 

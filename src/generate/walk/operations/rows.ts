@@ -1,6 +1,7 @@
+import { isInteger } from '../../columns/types.js'
 import { pickAny, pickSome, shuffle } from '../../swarm.js'
 import { drawExpression, drawPresent, typed } from '../pools/expressions.js'
-import { isExact, isInteger } from '../pools/types.js'
+import { isExact } from '../pools/types.js'
 import {
   type Column,
   hasSequence,

@@ -1,7 +1,8 @@
+import { isInteger } from '../../columns/types.js'
 import { pickAny } from '../../swarm.js'
 import type { Column, Scene } from '../scene.js'
 import { fill, type Part, q, type Value } from '../sql.js'
-import { isComparable, isExact, isInteger } from './types.js'
+import { isComparable, isExact } from './types.js'
 
 /** Each `?` is an operand of the result's type. No form makes values grow quickly. */
 const FORMS: readonly (readonly [

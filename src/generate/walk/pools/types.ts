@@ -29,8 +29,6 @@ const SPELLINGS: Readonly<Record<string, readonly string[]>> = {
   'TIMESTAMP WITH TIME ZONE': ['TIMESTAMPTZ'],
 }
 
-export const isInteger = (type: string): boolean => /^(?:\w*INT|U?INTEGER)$/.test(type)
-
 /** Whether different texts are different values. The text of a time with a zone depends on the session. */
 export function isExact(type: string): boolean {
   return describeType(type).exact === true && !type.includes('ZONE')

@@ -1,13 +1,12 @@
 import { quoteString } from '../../../sql/identifiers.js'
 import { anyDuckType, type DuckType } from '../../../values/types/duck-type.js'
-import { COLUMN_TYPES } from '../../columns/types.js'
+import { COLUMN_TYPES, isInteger } from '../../columns/types.js'
 import { type Dice, diceOf } from '../../dice.js'
 import { pickAny } from '../../swarm.js'
 import type { Language } from '../language.js'
 import { askModel } from '../model.js'
 import type { Value } from '../sql.js'
 import { NAME_POOL } from './names.js'
-import { isInteger } from './types.js'
 
 const SMALL_NUMBERS = ['0', '1', '2', '3', '4', '5', '6', '7', '-1', '0.5', '-0.25']
 
