@@ -4,6 +4,7 @@ import { usesSecondLogin } from '../../../core/tenants.js'
 import { splitTexts } from '../../../sql/split.js'
 import { simplifyBetween, simplifyDelivery } from './delivery.js'
 import { INSIDE_PHASES } from './inside/inside.js'
+import { shortenRepeats } from './inside/repeats.js'
 import { listFinalCandidates } from './removals.js'
 import { type ReduceOptions, Search, type StillFails } from './search.js'
 import { reduceSpelling } from './spelling.js'
@@ -60,6 +61,7 @@ interface Phase {
 const PHASES: readonly Phase[] = [
   { run: reduceFaults },
   { run: (search, { isCut }) => reduceEnds(search, isCut) },
+  { run: shortenRepeats, isInside: true },
   { run: reduceSessions },
   { run: reduceActions },
   { run: removeUnneededSteps },
