@@ -141,6 +141,15 @@ test('no column is added with a default that invalidates the database of DuckDB 
   expect(added.filter(({ sql }) => /(?:\]|(?:STRUCT|MAP)\(.*\)) DEFAULT /.test(sql))).toEqual([])
 })
 
+test('nothing gets a TRY_CAST to a type that DuckDB 1.5 may leave uninitialized', () => {
+  const types = listShared()
+    .flatMap(listWalked)
+    .flatMap(({ sql }) => [...sql.matchAll(/TRY_CAST\((?:(?! AS ).)* AS (\w+(?:\[\d)?)/gs)])
+    .map(([, type = '']) => type)
+  expect(types.length).toBeGreaterThan(0)
+  expect(types.filter((type) => /^(?:UNION|STRUCT|MAP|GEOMETRY)$|\[/.test(type))).toEqual([])
+})
+
 test('every schema belongs to its case, even without the guard', () => {
   expect(listShared().flatMap(listForeignSchemas)).toEqual([])
 })

@@ -100,3 +100,12 @@ test('names come from every group, and return only if the database is private', 
   expect(draw(false).filter((names) => new Set(names).size < names.length)).toEqual([])
   expect(draw(true).filter((names) => new Set(names).size === names.length)).toEqual([])
 })
+
+test('no schema has the name of a database, which would make USE ambiguous', () => {
+  const names = new Names(DUCKDB, diceOf(1), true)
+  const draw = (kind: 'db' | 'schema') =>
+    new Set(Array.from({ length: 200 }, () => names.drawPlaceholder(kind).split(':')[1]))
+  const databases = draw('db')
+  expect(databases.size).toBeGreaterThan(1)
+  expect(databases.intersection(draw('schema'))).toEqual(new Set())
+})
