@@ -85,7 +85,12 @@ test('writes overlap the recovery of a node that has returned quietly before', a
   )
   const records = eventsOf(project.place).flatMap(({ faultSteps = [] }) => faultSteps as object[])
   expect(records).toEqual([
-    { action: 'rebuild', nodes: ['n3'] },
-    { action: 'rebuild', nodes: ['n3'], writesInRecovery: expect.any(Number) },
+    { action: 'rebuild', nodes: ['n3'], usedAfter: ['table'] },
+    {
+      action: 'rebuild',
+      nodes: ['n3'],
+      writesInRecovery: expect.any(Number),
+      usedAfter: ['table'],
+    },
   ])
 })

@@ -74,6 +74,8 @@ export const caseFinished = z.object({
       because: z.string().optional(),
       /** How many writes of the case were acknowledged while the node was on its way back. */
       writesInRecovery: count.optional(),
+      /** The types of older objects, such as `view`, that the case used between this fault and the next. */
+      usedAfter: listOf(z.string()).optional(),
       ...faultDetails,
     }),
   ).optional(),

@@ -18,6 +18,7 @@ import { summarizeClientLoad } from './client-load.js'
 import { countLostWrites } from './client-writes.js'
 import { explainUnjudgedClientFaults, explainUnverifiedFault } from './fault-evidence.js'
 import { computeCaseHashes, describeNodes, type HashOptions } from './hashes.js'
+import { listUsedObjectTypes } from './used-objects.js'
 
 export type CaseStatementCounts = Readonly<ReturnType<typeof countStatements>>
 
@@ -121,11 +122,13 @@ function addReason(reason: GapReason, all: readonly CountedReason[]): readonly C
 }
 
 function describeFaultSteps(trial: Trial) {
-  return trial.evidence.subject.faults?.map((fault) => {
+  return trial.evidence.subject.faults?.map((fault, at, all) => {
     const { action, versions, damage, isRefused, writesInRecovery } = fault
     const nodes = fault.nodes.map(({ name }) => name)
     const because = explainUnverifiedFault(fault, trial)
-    return { action, versions, damage, isRefused, nodes, because, writesInRecovery }
+    const next = all.slice(at).find(({ stepIndex }) => stepIndex > fault.stepIndex)?.stepIndex
+    const usedAfter = [...listUsedObjectTypes(trial.evidence, fault.stepIndex, next ?? Infinity)]
+    return { action, versions, damage, isRefused, nodes, because, writesInRecovery, usedAfter }
   })
 }
 
