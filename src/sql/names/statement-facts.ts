@@ -1,6 +1,6 @@
 import { memoizeByText, TextCache } from '../cached-by-text.js'
 import { significantTokens, type Token } from '../lexer.js'
-import type { Grammar } from '../peg/grammar.js'
+import { type Grammar, MARK } from '../peg/grammar.js'
 import { type ParseFailure, parseOrExplain, type SyntaxNode } from '../peg/parse.js'
 import { findObjectNames, NAMING_RULES, type ObjectName } from './object-names.js'
 
@@ -12,6 +12,8 @@ export interface StatementFacts {
   readonly names: readonly ObjectName[]
   /** The statement and any nested in it, as in EXPLAIN ANALYZE or PREPARE. */
   readonly statements: readonly StatementNode[]
+  /** A rule that matched by a marked alternative. The other facts may then be incomplete. */
+  readonly markedRule: string | undefined
 }
 
 /** A statement with its facts. `facts` is undefined if the statement does not parse. */
@@ -33,11 +35,13 @@ export class StatementReader {
   private readonly known = new TextCache<StatementFacts | ParseFailure>(SHAPE_CHARACTERS_KEPT)
 
   private readonly kinds: ReadonlySet<string>
+  private readonly marked: ReadonlySet<string>
   private readonly rules: ReadonlySet<string>
 
   constructor(private readonly grammar: Grammar) {
     this.kinds = new Set(listStatementRuleNames(grammar))
-    this.rules = new Set([...NAMING_RULES, ...this.kinds])
+    this.marked = new Set(grammar.ruleNames.filter((name) => name.endsWith(MARK)))
+    this.rules = new Set([...NAMING_RULES, ...this.kinds, ...this.marked])
   }
 
   /** Also cached by text, because both sides of a case send the same statements. */
@@ -59,6 +63,7 @@ export class StatementReader {
     return {
       names: findObjectNames(statement, tree.tokens),
       statements: collectNodesByRule(statement, this.kinds),
+      markedRule: collectNodesByRule(statement, this.marked)[0]?.rule.split('#')[0],
     }
   }
 }

@@ -1,7 +1,7 @@
-import { createGrammarPart, type GrammarPart } from './part.js'
+import { createGrammarPart, type GrammarPart, printPart } from './part.js'
 import { readRules } from './read-rules.js'
 import { addAll, createTerminalSet, setOf, type TerminalSet } from './terminal-set.js'
-import { buildVocabulary, type Vocabulary } from './vocabulary.js'
+import { buildVocabulary, KEYWORD_LISTS, type Vocabulary } from './vocabulary.js'
 
 export interface Grammar {
   readonly vocabulary: Vocabulary
@@ -10,19 +10,36 @@ export interface Grammar {
   readonly ruleNumber: ReadonlyMap<string, number>
 }
 
+/** Selects alternatives of rules by their text, such as `DropSchema <- 'SCHEMA' IfExists? List(QualifiedName)`. */
+export type AlternativeFilter = (text: string) => boolean
+
+/** Ends the name of the rule that a marked alternative gets, so that a syntax tree shows where it matched. */
+export const MARK = ' (marked)'
+
 /**
  * Parses a grammar in DuckDB's notation, or returns undefined. This takes about 30 ms, so cache the
  * result.
  */
-export function readGrammar(text: string): Grammar | undefined {
+export function readGrammar(text: string, isMarked?: AlternativeFilter): Grammar | undefined {
   const rules = readRules(text)
   if (!rules) return undefined
   const vocabulary = buildVocabulary(rules)
   const ruleNames = [...rules.keys()]
-  const bodies = [...rules].map(([name, body]) => {
+  const marked: GrammarPart[] = []
+  const mark = (name: string, part: GrammarPart): GrammarPart => {
+    if (!isMarked?.(`${name} <- ${printPart(part)}`)) return part
+    const text = `${name}#${marked.push(part)}${MARK}`
+    ruleNames.push(text)
+    return createGrammarPart('rule', [], { text })
+  }
+  const own = [...rules].map(([name, body]) => {
     const starts = vocabulary.tokenRules.get(name)
-    return starts ? { ...createGrammarPart('token'), starts } : body
+    if (starts) return { ...createGrammarPart('token'), starts }
+    if (KEYWORD_LISTS.includes(name)) return body
+    if (body.kind !== 'choice') return mark(name, body)
+    return { ...body, items: body.items.map((item) => mark(name, item)) }
   })
+  const bodies = [...own, ...marked]
   const ruleNumber = new Map(ruleNames.map((name, index) => [name, index]))
   const grammar = { vocabulary, ruleNames, bodies, ruleNumber }
   new FirstSets(grammar).fillIn()

@@ -28,3 +28,26 @@ export function createGrammarPart(
 ): GrammarPart {
   return { kind, text, items, number, starts: NOTHING, isOptional: false }
 }
+
+/** Prints a part in DuckDB's notation, with `Parens` expanded. */
+export function printPart({ kind, text, items, number }: GrammarPart): string {
+  const inner = items.map(printPart)
+  switch (kind) {
+    case 'token':
+      return `'${text}'`
+    case 'rule':
+      return text
+    case 'sequence':
+      return `(${inner.join(' ')})`
+    case 'choice':
+      return `(${inner.join(' / ')})`
+    case 'optional':
+      return `${inner[0]}?`
+    case 'repeat':
+      return `${inner[0]}${number === 0 ? '*' : '+'}`
+    case 'list':
+      return `List(${inner[0]})`
+    case 'never':
+      return '<pattern>'
+  }
+}

@@ -1,4 +1,4 @@
-import { type Grammar, readGrammar } from './grammar.js'
+import { type AlternativeFilter, type Grammar, readGrammar } from './grammar.js'
 import { parseText } from './parse.js'
 
 /** The minimum number of rules in a usable grammar. DuckDB's has far more. */
@@ -29,8 +29,8 @@ const REQUIRED_STATEMENTS = [
 ]
 
 /** Reads a grammar; undefined unless it has enough rules and accepts ordinary statements. */
-export function readUsableGrammar(text: string): Grammar | undefined {
-  const grammar = readGrammar(text)
+export function readUsableGrammar(text: string, isMarked?: AlternativeFilter): Grammar | undefined {
+  const grammar = readGrammar(text, isMarked)
   if (!grammar || grammar.ruleNames.length < RULES_MIN) return undefined
   return REQUIRED_STATEMENTS.every((sql) => parseText(sql, grammar)) ? grammar : undefined
 }

@@ -6,6 +6,16 @@ import { setOf, type TerminalSet, type Terminals } from './terminal-set.js'
 const CLASSES = ['word', 'quoted', 'string', 'number', 'parameter', 'operator', 'other'] as const
 type TokenClass = (typeof CLASSES)[number]
 
+/** The rules that only say which words may be names. */
+export const KEYWORD_LISTS = [
+  'Unreserved',
+  'Reserved',
+  'ColumnName',
+  'FuncName',
+  'TypeName',
+  'BareLabel',
+].map((kind) => `${kind}Keyword`)
+
 /** Each token belongs to exactly one terminal, so a set of numbers describes a set of tokens. */
 export interface Vocabulary extends Terminals {
   /** For each rule that matches a single token, such as a name or a number: the terminals that it accepts. */

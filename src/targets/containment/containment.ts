@@ -132,6 +132,7 @@ export class Containment {
   ): StatementEdits | ContainmentRefusal {
     if (isTooDeep) return buildRejection(TOO_DEEP)
     if (!facts) return checkUnparsed(tokens, session)
+    if (facts.markedRule) return buildRejection(`the effects of ${facts.markedRule} are unknown`)
     const { traits } = this.rules
     if (traits?.has('transaction-pool') && usesSessionState(tokens, facts))
       return buildRejection(POOLED)

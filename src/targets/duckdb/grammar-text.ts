@@ -20,7 +20,7 @@ export async function extractDuckDBGrammarText(): Promise<string | undefined> {
   for (const folder of listNativeBindingFolders()) {
     const names = await readdir(folder).catch(() => [])
     for (const name of names.filter((file) => LIBRARY.test(file))) {
-      const text = await scanFileForGrammar(join(folder, name)).catch(() => undefined)
+      const text = await extractGrammarFrom(join(folder, name)).catch(() => undefined)
       if (text !== undefined) return addDuckDB2Syntax(text)
     }
   }
@@ -45,7 +45,7 @@ function listNativeBindingFolders(): readonly string[] {
 }
 
 /** The text around the rule, up to the NULs at both of its ends. */
-async function scanFileForGrammar(path: string): Promise<string | undefined> {
+export async function extractGrammarFrom(path: string): Promise<string | undefined> {
   await using file = await open(path)
   const chunk = Buffer.alloc(CHUNK_BYTES)
   for (let start = 0; ; start += CHUNK_BYTES - RULE_IN_IT.length) {
