@@ -269,6 +269,7 @@ export { chooseNodes, FAULT_PROGRAM, listNeededActions } from './core/fault-step
 export { findDroppedCommit } from './execute/dropped-commits.js'
 export { defineDecimalType } from './generate/columns/numbers.js'
 export { readAttach } from './sql/attach.js'
+export { splitAtCommas } from './sql/brackets.js'
 export { type CopyFormat, type CopyFromStdin, knownCopyFromStdin } from './sql/copy-from-stdin.js'
 export type { Alteration } from './sql/ddl/alteration.js'
 export type { ConstraintDefinition } from './sql/ddl/definitions.js'

@@ -74,6 +74,8 @@ class Walk {
   private readonly byPrefix = new Map<string, CatalogState>()
   /** The tables that the current step changed or tried to change, by catalog. */
   private ended = new Map<string, Set<string>>()
+  /** The highest snapshot id that the plan has inserted, by catalog. It is NaN once an id was not a literal. */
+  private readonly newest = new Map<string, number>()
 
   catalogs(): readonly CatalogState[] {
     return [...this.byPrefix.values()]
@@ -145,11 +147,24 @@ class Walk {
     const catalog = target && this.byPrefix.get(target.prefix)
     if (!catalog) return
     const hasExpired =
-      catalog.hasExpired || (kind === 'DELETE' && target.table === 'ducklake_snapshot')
+      catalog.hasExpired || (target.table === 'ducklake_snapshot' && this.leavesGap(one, target))
     const inlined = new Set(catalog.inlined)
     if (kind === 'DROP TABLE') inlined.delete(target.table)
     if (kind === 'CREATE TABLE' && INLINED.test(target.table)) inlined.add(target.table)
     this.byPrefix.set(catalog.prefix, { ...catalog, hasExpired, inlined: [...inlined] })
+  }
+
+  /** Whether the plan itself omits snapshots: it deletes some, skips an id, or loads rows that the SQL does not show. */
+  private leavesGap(
+    { kind, leadingNumbers = [] }: MetadataStatement,
+    { prefix }: QualifiedTable,
+  ): boolean {
+    const skips = leadingNumbers.filter((id) => {
+      const before = this.newest.get(prefix) ?? -1
+      this.newest.set(prefix, Math.max(before, id))
+      return id > before + 1
+    })
+    return kind === 'DELETE' || kind === 'COPY' || skips.length > 0
   }
 }
 

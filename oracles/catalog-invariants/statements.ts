@@ -3,6 +3,7 @@ import {
   isDml,
   mayChangeRows,
   significantTokens,
+  splitAtCommas,
   splitStatements,
   statementKind,
   type Token,
@@ -19,6 +20,8 @@ export interface MetadataStatement {
   readonly tables: readonly QualifiedTable[]
   /** The table that the statement writes to. Undefined if it only reads. */
   readonly target: QualifiedTable | undefined
+  /** The numbers with which the rows of an INSERT begin. Other first values are NaN. */
+  readonly leadingNumbers?: readonly number[]
 }
 
 const TABLE_WRITES = /^(?:CREATE|DROP|ALTER) TABLE$/
@@ -34,10 +37,18 @@ export function parseMetadataStatements(sql: string): readonly MetadataStatement
 function readStatement(kind: string, tokens: readonly Token[]): MetadataStatement {
   const found = tokens.flatMap((_, at) => readTableReference(tokens, at) ?? [])
   const tables = found.map(({ ref }) => ref)
-  const writes = mayChangeRows(kind) || TABLE_WRITES.test(kind)
+  const isExport = kind === 'COPY' && tokens.some(({ text }) => /^to$/i.test(text))
+  const writes = (mayChangeRows(kind) && !isExport) || TABLE_WRITES.test(kind)
   const verb = tokens.findIndex(({ text }) => isDml(text.toUpperCase()))
   const written = writes ? found.find(({ at }) => at > verb) : undefined
-  return { kind, tables, target: written?.ref }
+  const leadingNumbers = kind === 'INSERT' ? listLeadingNumbers(tokens) : undefined
+  return { kind, tables, target: written?.ref, leadingNumbers }
+}
+
+function listLeadingNumbers(tokens: readonly Token[]): readonly number[] {
+  const values = tokens.findIndex(({ text }) => /^values$/i.test(text))
+  if (values < 0) return [Number.NaN]
+  return splitAtCommas(tokens.slice(values + 1)).map(([, first]) => Number(first?.text))
 }
 
 /** Returns the table named at a token. A name followed by a dot only qualifies a column. */

@@ -20,6 +20,7 @@ import {
   readDirective,
   readHeaderLine,
   readName,
+  restoreSpaces,
   TITLE,
 } from './directives.js'
 import { declaresKnownDifference, findMissingKnownField } from './known-header.js'
@@ -266,7 +267,8 @@ class CaseReader {
   }
 
   private headerLine(token: Token): void {
-    const title = /^--[ \t]*goldeneye case[ \t]*(?![ \t])(\S*)[ \t]*$/.exec(token.text)
+    const text = restoreSpaces(token.text)
+    const title = /^--[ \t]*goldeneye case[ \t]*(?![ \t])(\S*)[ \t]*$/.exec(text)
     if (title) {
       if (title[1] !== '1')
         this.plan.fail(
@@ -278,7 +280,7 @@ class CaseReader {
       return
     }
     if (!this.plan.isTitled) return
-    const line = readHeaderLine(token.text)
+    const line = readHeaderLine(text)
     if (!line) return
     if ('write' in line) {
       const hint = line.write === undefined ? HEADER_HINT : `Write ${line.write}.`

@@ -86,9 +86,14 @@ export interface DirectiveText {
   readonly value: string
 }
 
+/** A web page or a mail may turn every space into a no-break space. The first shows that; others may belong to a value. */
+export function restoreSpaces(comment: string): string {
+  return comment.startsWith('--\u00a0') ? comment.replaceAll('\u00a0', ' ') : comment
+}
+
 /** Reads `-- @name value`, whatever the value contains. Returns undefined for any other comment. */
 export function readDirective(comment: string): DirectiveText | undefined {
-  const found = /^--[ \t]*@([\w-]+)[ \t]*(.*)$/s.exec(comment)
+  const found = /^--[ \t]*@([\w-]+)[ \t]*(.*)$/s.exec(restoreSpaces(comment))
   return found ? { name: found[1] ?? '', value: (found[2] ?? '').trimEnd() } : undefined
 }
 

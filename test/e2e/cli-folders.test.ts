@@ -1,4 +1,4 @@
-import { cpSync } from 'node:fs'
+import { cpSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { writeFolder } from '../unit/cases/import/inputs.js'
@@ -55,6 +55,27 @@ test.each([
   const output = await expectExit(newTeam(), args, 0)
   expect(output).toMatch(expected)
   expect(output).toContain('team/migrations/notes.md')
+})
+
+test.each([
+  ['follows "mode skip"', 'mode skip\n\nstatement ok\nDELETE FROM nets', '2 → 1'],
+  ['has an expected syntax error', 'statement error\nDELETE nets nets\n----\nsyntax', '2 → 1'],
+  ['does not parse unexpectedly', 'statement ok\nDELETE nets nets', '2 → 2'],
+])('minimize reads two equal tests with a statement that %s', async (_, last, expected) => {
+  const text = `statement ok\nCREATE TABLE nets AS SELECT 1 AS holes\n\n${last}\n`
+  const folder = writeFolder({ 'a.test': text, 'b.test': text.replaceAll('holes', 'knots') })
+  expect(await expectExit(newPlace(), ['corpus', 'minimize', folder], 0)).toContain(expected)
+})
+
+test('minimize reads the data of test files from --test-data, also before it deletes', async () => {
+  const text = "query I\nSELECT count(*) FROM 'data/csv/nets.csv'\n----\n1\n"
+  const folder = writeFolder({ 'a.test': text, 'b.test': `# A copy\n\n${text}` })
+  const data = writeFolder({ 'data/csv/nets.csv': 'holes\n7\n' })
+  const flags = ['--test-data', data, '--delete', '--yes']
+  expect(await expectExit(newPlace(), ['corpus', 'minimize', folder, ...flags], 0)).toContain(
+    '2 → 1',
+  )
+  expect(readdirSync(folder)).toHaveLength(1)
 })
 
 test('commands that take one case accept a migration folder', async () => {

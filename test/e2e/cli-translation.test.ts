@@ -112,6 +112,35 @@ if ('reason' in postgres) {
     expect(code).toBe(0)
   })
 
+  test("columns that are named like DuckDB's keywords are compared", async () => {
+    const script = `CREATE TABLE tides (at timestamp, lambda integer);
+      INSERT INTO tides (at, lambda) VALUES ('2026-05-01 08:00', 1); SELECT lambda FROM tides;`
+    const { code, stdout } = await runOn(script, ['replay', 'tides.sql', '--subject', url])
+    expect(stdout).toMatch(/0 findings after .*3 statements/s)
+    expect(code).toBe(0)
+  })
+
+  test('a recorded array of texts, UUIDs, dates or bytes reaches both sides as that array', async () => {
+    const params = [
+      ['VARCHAR', ['a "b"\n', "it's", 'NULL', 'c\\d', '']],
+      ['UUID', ['11000000-0000-0000-0000-000000000001']],
+      ['DATE', ['2026-05-01']],
+      ['BLOB', ['\\x00ff']],
+    ] as const
+    const lines = params.map(([type, items]) => {
+      const text = `[NULL, ${items.map((item) => JSON.stringify(item)).join(', ')}]`
+      const form = {
+        delivery: 'extended',
+        parameters: 'binary',
+        params: [{ type: `${type}[]`, text }],
+      }
+      return JSON.stringify({ kind: 'sql', session: 'a', sql: 'SELECT unnest($1) AS v', ...form })
+    })
+    const { code, stdout } = await runOn(lines.join('\n'), ['replay', 'a.jsonl', '--subject', url])
+    expect(stdout).toContain('4 statements (100% executed')
+    expect(code).toBe(0)
+  })
+
   if ('missing' in extensions) {
     process.stderr.write(`SKIPPED: a DuckLake test file; ${extensions.missing}\n`)
     test.skip(`a DuckLake test file: ${extensions.missing}`)

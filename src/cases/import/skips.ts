@@ -31,6 +31,7 @@ interface SkippedPlace extends SourcePlace {
 export const INERT = {
   downMigration: 'is part of a down migration',
   verification: 'configures the internal verification of DuckDB',
+  disabled: 'comes after "mode skip"',
   sleep: 'only sleeps',
   canceled: 'was canceled with Ctrl+C',
   recovered: 'failed after a SAVEPOINT, and changed nothing',

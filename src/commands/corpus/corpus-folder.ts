@@ -27,9 +27,12 @@ export async function loadCorpus(
 }
 
 /** Loads a folder that may be absent or empty. */
-export async function loadCorpusIfAny(folder: string): Promise<Inputs> {
+export async function loadCorpusIfAny(
+  folder: string,
+  options: InputsOptions = {},
+): Promise<Inputs> {
   return isFolder(folder)
-    ? loadCorpus([folder], { mayBeEmpty: true })
+    ? loadCorpus([folder], { ...options, mayBeEmpty: true })
     : { cases: [], streamed: [], skipped: [] }
 }
 

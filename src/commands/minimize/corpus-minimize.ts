@@ -94,7 +94,8 @@ function buildAnalysisClaim(caseCount: number, brokenCount: number, isLimited: b
 
 async function selectFromCorpus(task: MinimizeTask): Promise<MinimizeOutcome> {
   const { roots, flags, print } = task
-  const found = takeCases(await loadCorpus(roots), roots)
+  const { testData } = flags
+  const found = takeCases(await loadCorpus(roots, { testData }), roots)
   return observeAndConclude(found, task, async (observed, signal) => {
     const limit = resolveLimit(task, found.length - observed.broken.length)
     // With a limit, the user accepts a loss, so a case that ran only in part competes like any other.
@@ -121,7 +122,7 @@ async function selectFromCorpus(task: MinimizeTask): Promise<MinimizeOutcome> {
       return { ...outcome, deleted: [] }
     }
     const { deleted, problem } = await confirmAndDelete(
-      { roots, kept, gone, lost: choice.lost },
+      { roots, testData, kept, gone, lost: choice.lost },
       observed,
       {
         ...task,
@@ -159,9 +160,12 @@ async function mergeIntoCorpus(
   folders: readonly string[],
 ): Promise<MinimizeOutcome> {
   const [into = ''] = roots
-  const corpus = takeCases(await loadCorpusIfAny(into), roots)
+  const options = { testData: task.flags.testData }
+  const corpus = takeCases(await loadCorpusIfAny(into, options), roots)
   const has = new Set(corpus.map(({ key }) => key))
-  const fresh = takeCases(await loadCorpus(folders), folders).filter(({ key }) => !has.has(key))
+  const fresh = takeCases(await loadCorpus(folders, options), folders).filter(
+    ({ key }) => !has.has(key),
+  )
   const incoming = fresh.filter((file) => !isKnown(file))
   return observeAndConclude([...corpus, ...incoming], { roots, ...task }, async (observed) => {
     const inCorpus = new Set(corpus)

@@ -8,6 +8,7 @@ import type { ObservedCorpus } from './minimize-observe.js'
 
 export interface Deletion {
   readonly roots: readonly string[]
+  readonly testData: string | undefined
   readonly kept: readonly MinimizedFile[]
   readonly gone: readonly MinimizedFile[]
   /** The features that the user's limit gives up. */
@@ -19,11 +20,11 @@ export interface Deletion {
  * the deletion is not safe, or undefined if it is.
  */
 export async function verifyRemaining(
-  { roots, kept, gone, lost: accepted }: Deletion,
+  { roots, testData, kept, gone, lost: accepted }: Deletion,
   observed: ObservedCorpus,
 ): Promise<string | undefined> {
   const without = new Set(gone.flatMap(({ files }) => files.map((file) => resolve(file))))
-  const inputs = await loadCorpus(roots, { without, mayBeEmpty: true })
+  const inputs = await loadCorpus(roots, { testData, without, mayBeEmpty: true })
   const remaining = new Map(describeCases(inputs, roots).map((one) => [one.file, one]))
   const changed = kept.find(({ file, key }) => remaining.get(file)?.key !== key)
   if (changed) return `${changed.file} has changed, or would no longer load as the same case`

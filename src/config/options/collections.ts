@@ -14,6 +14,7 @@ import {
   REDUCE_BUDGET,
   REPORTS,
   TARGETS,
+  TEST_DATA,
   TIMEOUT,
   WORKERS_MAX,
 } from './shared.js'
@@ -131,6 +132,7 @@ export const COLLECTIONS = {
           extensionDir: true,
         },
       }),
+      ...TEST_DATA,
       '--index <file>':
         'cache the features of each case in this file (default: reports/corpus-features.ndjson)',
       Output: '',

@@ -11,7 +11,7 @@ const PROGRAM_LANGUAGE = /^(?:[jt]sx?|(?:java|type)script|java|py|python|rust|go
 const BOX = /^[\u2500-\u257f]/
 /** The shell line that starts a client. */
 const SHELL_LINE =
-  /^(?:\(\S+\) )?(?:[^\s$%#❯➜]*[$%#❯➜]|\[[^\]]*\][$#]|(?:PS )?[A-Z]:\\[^>]*>) ?.*\b(?:psql|pgcli|duckdb)\b/
+  /^(?:\(\S+\) )?(?:[^\s$%#❯➜]*[$%#❯➜]|(?:\S+@\S+ \S+|[~/]\S*) [$%#❯]|\[[^\]]*\][$#]|(?:PS )?[A-Z]:\\[^>]*>) ?.*\b(?:psql|pgcli|duckdb)\b/
 const TABLE_ROW = /^\|.*\|$/
 /** What follows the header of one of psql's tables. */
 const TABLE_BODY = /^ *\r?\n-[-+]{2,}\r?\n(?: .*\r?\n)*\(\d+ rows?\)/

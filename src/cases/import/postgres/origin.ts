@@ -4,7 +4,7 @@ export interface Origin {
   readonly isPostgres: boolean
   /** Whether DuckDB accepts the input as written. Only its clock and random defaults are replaced. */
   readonly isDuckDB?: boolean
-  /** A script for either dialect keeps its names as written, because stored reduction journals are keyed by its SQL. */
+  /** Whether the input is a script for either dialect, and not a trace or a log. */
   readonly isScript?: boolean
   /** Leaves clocks and random values as they are, for a case that compares only the nodes of a cluster. */
   readonly keepsVolatile?: boolean

@@ -5,6 +5,7 @@ import { appendAll } from '../../../core/long-lists.js'
 import { createLookupTable } from '../../../core/word-table.js'
 import { classifyDuckDBError } from '../../../sql/duckdb-error.js'
 import type { IncludedFiles, IncludeSearchPath } from '../psql/included-files.js'
+import { INERT } from '../skips.js'
 import { evaluateComparison, expandForeachValues } from './conditions.js'
 import { readIncludes } from './includes.js'
 import { isRustDialect, isRustHead, RustSettings } from './rust-dialect.js'
@@ -121,7 +122,7 @@ export class TestFile {
       const [word = '', ...words] = this.lineAt().split(/\s+/).filter(Boolean)
       if (word !== 'onlyif' && word !== 'skipif') {
         if (this.skipLevel === 0 || word === 'mode') return { line, word, words }
-        return this.skipLines('comes after "mode skip"')
+        return this.skipLines(INERT.disabled)
       }
       const subject = words[0]?.toLowerCase()
       if (subject === undefined)

@@ -8,6 +8,8 @@ import {
   type WireForm,
 } from '../../../core/statement.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
+import { duckdbTextOf } from '../../../values/duckdb/canonical-to-duckdb.js'
+import { anyDuckType } from '../../../values/types/duck-type.js'
 import type { BoundForm } from '../original-form.js'
 import { printUntypedLiteral } from '../untyped-value.js'
 import type { TracedParameter } from './trace-lines.js'
@@ -112,8 +114,13 @@ function inlineUntypedParameters(sql: string, traced: readonly TracedParameter[]
   return { sql: text, params }
 }
 
+const RECORDED_LIST = /^(?:\[|\]|NULL|, )*"/
+
 /** A binary value of unknown type is assumed to be bytea. */
 function toTypedParameter({ type, text, hex }: TracedParameter): Parameter | undefined {
   if (hex !== undefined) return { type: 'BLOB', text: hex.replaceAll(/../g, '\\x$&') }
-  return type === undefined || text === undefined ? undefined : { type, text }
+  if (type === undefined || text === undefined) return undefined
+  // `record` writes the elements of a list as JSON strings, whose escapes DuckDB does not share.
+  const isRecordedList = type.endsWith(']') && RECORDED_LIST.test(text ?? '')
+  return { type, text: isRecordedList ? duckdbTextOf(text, anyDuckType(type)) : text }
 }

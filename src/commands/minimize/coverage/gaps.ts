@@ -6,6 +6,7 @@ import { clip, firstLine } from '../../../core/clip.js'
 import { isNotSent, type Outcome } from '../../../core/outcome.js'
 import { createMasker } from '../../../report/mask.js'
 import { readPaths } from '../../../sql/read-paths.js'
+import { isUnparsedReason } from '../../../targets/containment/containment.js'
 import type { ObservedCase } from './feature-index.js'
 
 /** A statement that did not do what it was written for, so its features are unknown. */
@@ -29,7 +30,8 @@ export function findGaps(
     const { sql, expect = 'ok' } = step.statement
     const outcome = records[stepIndex]?.outcomes.at(-1)
     const place = { stepIndex, outcome, line: lines?.[stepIndex] ?? stepIndex + 1 }
-    if (outcome?.kind === 'error' && expect === 'ok' && !source?.mayFail) {
+    const mayFail = expect !== 'ok' || source?.mayFail
+    if (outcome?.kind === 'error' && !mayFail) {
       const { errorClass, message } = outcome
       if ((errorClass === 'io' || errorClass === 'not-sent') && readPaths(sql).length > 0)
         return [{ ...place, kind: 'missing-file' }]
@@ -37,6 +39,8 @@ export function findGaps(
       if (name !== undefined || /does not exist|extension/.test(message))
         return [{ ...place, kind: 'missing-object', name }]
     }
+    // No server would get the syntax error that the case asks for.
+    if (mayFail && isNotSent(outcome) && isUnparsedReason(outcome.message)) return []
     return hasRun(outcome) ? [] : [{ ...place, kind: 'not-run' }]
   })
 }

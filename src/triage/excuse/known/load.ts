@@ -17,7 +17,7 @@ export async function loadKnown(folder: string): Promise<readonly KnownCase[]> {
     )
   }
   const names = readdirSync(folder)
-    .filter((name) => name.endsWith(EXTENSION))
+    .filter((name) => name.toLowerCase().endsWith(EXTENSION))
     .sort()
   return Promise.all(names.map((name) => loadOne(join(folder, name), name)))
 }

@@ -57,6 +57,20 @@ test('loads a folder of known differences, rejecting other cases and a missing f
   await expect(loadKnown(join(folder, 'none'))).rejects.toThrow(/folder .*none does not exist/)
 })
 
+test('loads a known difference whose extension has capitals', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'goldeneye-known-folder-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  writeFileSync(join(folder, 'k.case.SQL'), text(KNOWN, REASON, MATCH))
+  expect((await loadKnown(folder)).map(({ name }) => name)).toEqual(['k'])
+})
+
+test('no-break spaces in the header and in directives count as spaces, except inside a value', () => {
+  const lines = ['-- goldeneye case 1', KNOWN, REASON, MATCH, '-- @session b'].join('\n')
+  const read = (header: string) => parseCase(`${header}\nSELECT 1;\n`, 'k.case.sql')
+  expect(read(lines.replaceAll(' ', '\u00a0'))).toEqual(read(lines))
+  expect(read(lines.replace('needs it', 'needs\u00a0it')).header.known?.reason).toContain('\u00a0')
+})
+
 test('round-trips the result ids in `answers`, and treats any other text there as a comment', () => {
   const answersOf = (line: string) => {
     const parsed = parseCase(text(KNOWN, REASON, MATCH, line), 'a.case.sql')

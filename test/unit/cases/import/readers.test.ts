@@ -67,6 +67,8 @@ test.each<[string, string | Uint8Array]>([
     "DuckDB's prompts",
     `$ duckdb\nUse ".open FILE" to reopen.\nD SELECT 1,\n· 2;\n${BOX}memory D SELECT 3;\n3\nD`,
   ],
+  ["zsh's prompt", `~/src % duckdb\nD SELECT 1,\n· 2;\n${BOX}D SELECT 3;\n`],
+  ["macOS's prompt", `me@laptop src % duckdb\nD SELECT 1,\n· 2;\n${BOX}D SELECT 3;\n`],
   ["psql's prompts", `farm=# SELECT 1,\nfarm-# 2;\n${TABLE}BEGIN\nfarm=*# SELECT 3;\nTime: 1 ms\n`],
   ["psql's output", `SELECT 1,\n2;\n${TABLE}INSERT 0 1\nCREATE TABLE\nSELECT 3;\nERROR:  can't\n`],
   ['boxes without semicolons', `SELECT 1,\n2\n${BOX}SELECT 3\n${BOX}`],

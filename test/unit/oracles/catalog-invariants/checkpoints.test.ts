@@ -108,13 +108,30 @@ describe('checkpoints', () => {
     expect(seen('COMMIT')).toEqual(['1.1'])
   })
 
-  test('only a DELETE from ducklake_snapshot counts as an expiry', () => {
-    const expired = (sql: string) =>
-      findCatalogCheckpoints(plan(say(SNAPSHOT), say(sql))).atEnd.map(
-        ({ hasExpired }) => hasExpired,
-      )
-    expect(expired(`DELETE FROM ${M}ducklake_snapshot WHERE snapshot_id = 1`)).toEqual([true])
-    expect(expired(`DELETE FROM ${M}ducklake_tag USING ${M}ducklake_snapshot`)).toEqual([false])
+  test.each([
+    [`DELETE FROM ${M}ducklake_snapshot WHERE snapshot_id = 1`, true],
+    [`DELETE FROM ${M}ducklake_tag USING ${M}ducklake_snapshot`, false],
+    [`INSERT INTO ${M}ducklake_snapshot VALUES (2, now()), (3, now())`, false],
+    [`INSERT INTO ${M}ducklake_snapshot VALUES (2, now()), (4, now())`, true],
+    [
+      `INSERT INTO ${M}ducklake_snapshot VALUES ($1); INSERT INTO ${M}ducklake_snapshot VALUES (3)`,
+      false,
+    ],
+    [`COPY ${M}ducklake_snapshot FROM STDIN`, true],
+    [`COPY (SELECT 1 FROM ${M}ducklake_snapshot) TO STDOUT`, false],
+  ])('after snapshots 0 and 1, whether %s excuses a gap is %s', (sql, expected) => {
+    const first = say(`INSERT INTO ${M}ducklake_snapshot VALUES (0)`)
+    const { atEnd } = findCatalogCheckpoints(plan(first, say(SNAPSHOT), say(sql)))
+    expect(atEnd.map(({ hasExpired }) => hasExpired)).toEqual([expected])
+  })
+
+  test('a dump that begins after snapshot 0 gets every check except that for gaps', () => {
+    const listChecked = (id: number) => {
+      const dump = plan(say(`INSERT INTO ${M}ducklake_snapshot VALUES (${id})`))
+      const sql = buildCatalogChecks(dump, 10).map((check) => JSON.stringify(check))
+      return new Set(sql.join().match(/(?<=')[A-Z]\d+(?=')/g))
+    }
+    expect(listChecked(0).difference(listChecked(3))).toEqual(new Set(['S2']))
   })
 })
 
