@@ -245,7 +245,7 @@ export function formatReductionSummary({ reduced, status }: FindingSummary): str
 
 /**
  * Lists the parts that the minimal case needs, with the result of removing each: `without DELETE
- * FROM t0: both sides agree`.
+ * FROM t0: this mismatch does not occur`.
  */
 export function formatRequiredParts({ reduced }: FindingSummary, max: number): readonly string[] {
   return (reduced?.mattered ?? []).slice(0, max).map(({ what, instead }) => `${what}: ${instead}`)

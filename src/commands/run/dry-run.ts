@@ -125,6 +125,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
     printLine(`-- ${escapeInvisible(`${name} is skipped: ${because}`)}`)
   printLine(counted.text(tickets.length, smokeChecks.length))
   printLine(sending.rules.isOff ? UNPROTECTED : CONTAINED)
+  printLine(NOT_FOR_REPLAY)
   if (subject.isAssumed) printLine(ASSUMED)
   const { writers, commits, sessions, ducklakeVersion, faults, guidance: file, shard } = flags
   const shape = { writers, commits, sessions, ducklakeVersion, faults, guidance: file, shard }
@@ -142,6 +143,8 @@ const CONTAINED =
   '-- these cases only change schemas and databases whose names begin with goldeneye_, which are dropped after each case'
 const UNPROTECTED =
   '-- with --unprotected the statements are sent as written, and may change anything in the database'
+const NOT_FOR_REPLAY =
+  '-- each run has other names, and goldeneye creates their schemas itself, so this output cannot be replayed'
 const ASSUMED = `-- these are the plans for --profile duckdb, which supports everything. Without --profile, a real run first probes
 -- the server and generates only what the server supports`
 

@@ -2,6 +2,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TargetSpec } from '../../config/target-spec.js'
 import type { Plan, Step } from '../../core/plan.js'
+import { WALK } from '../../core/plan.js'
 import type { Statement } from '../../core/statement.js'
 import type { Scope } from '../../core/target.js'
 import {
@@ -74,7 +75,10 @@ export function simulateSentPlan(
     const sent = bound(step.statement, guards.get(step.session) ?? newGuard())
     return sent.map((statement) => ({ ...step, statement }))
   })
-  return { plan: { ...plan, steps, features: [] }, keptBack }
+  return {
+    plan: { ...plan, steps, features: plan.features.filter((one) => one === WALK) },
+    keptBack,
+  }
 }
 
 export type UnopenedSubject = ReturnType<typeof describeSubjectOffline>

@@ -1,5 +1,5 @@
 import { type RunVerdict, VERDICT_STYLES } from '../conclusion.js'
-import { escapeInvisible } from '../visible.js'
+import { escapeInvisibleLines } from '../visible.js'
 import { wrapAroundCommand } from '../wrap-text.js'
 import type { Layout } from './layout.js'
 import type { Paint, TextColour } from './paint.js'
@@ -47,7 +47,7 @@ export function formatRows(
   const width = Math.max(...rows.map(([label]) => label.length))
   return rows.flatMap(([label, values, tone]) =>
     values
-      .map(escapeInvisible)
+      .flatMap((value) => escapeInvisibleLines(value.replaceAll('\n', '\\n')))
       .flatMap((value) =>
         label === 'report' ? value : wrapAroundCommand(value, columns - width - 2),
       )

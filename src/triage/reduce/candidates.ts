@@ -20,7 +20,7 @@ import {
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { isOriginalCursor } from '../../sql/original.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { isAbsent } from '../../targets/absent.js'
+import { isAbsent, isAgreement } from '../../targets/absent.js'
 import type { FoundMismatch } from '../key/culprit.js'
 import type { CandidateResult, StillFails } from './plans/search.js'
 import {
@@ -215,6 +215,9 @@ async function runOnSubject(
     settings.onTrial?.(trial)
     const mismatch = findReproducedMismatch(trial, signature)
     if (mismatch) return { trial, mismatch }
-    if (attempt >= attempts()) return { instead: describeOutcomeOf(trial) }
+    if (attempt < attempts()) continue
+    // Later oracles do not judge a candidate, so the sides may still differ, as in their final state.
+    const instead = describeOutcomeOf(trial)
+    return { instead: isAgreement(instead) ? 'this mismatch does not occur' : instead }
   }
 }

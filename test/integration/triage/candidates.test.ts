@@ -40,7 +40,7 @@ test('a candidate that stores the name of its scope does not reproduce on two he
   const options = { original, signature, oracles, settings, attempts: () => 3 }
   expect(await createCandidateRunner([sidesOf()], options).stillFails(original, 0)).toEqual({
     fails: false,
-    instead: 'both sides agree',
+    instead: 'this mismatch does not occur',
   })
 })
 
@@ -57,6 +57,6 @@ test('a wrong type is not reduced to a bare NULL, which PostgreSQL describes as 
     answers.push(await stillFails(parseCase(text, 'a.sql'), 0))
   expect(answers).toMatchObject([
     { instead: 'a NULL has no type' },
-    { instead: 'both sides agree' },
+    { instead: 'this mismatch does not occur' },
   ])
 })

@@ -71,7 +71,7 @@ test('workers do not change the result, the reference filters invalid candidates
   const without = (word: string) =>
     mattered.find(({ what }) => what.startsWith(`without ${word}`))?.instead
   expect(without('CREATE TABLE')).toMatch(/^the reference rejects INSERT: Catalog Error/)
-  expect(without('INSERT')).toBe('both sides agree')
+  expect(without('INSERT')).toBe('this mismatch does not occur')
   expect(alone?.tiers.reference).toBeGreaterThan(0)
   expect(alone?.tiers.subject).toBeGreaterThan(0)
   const atOnce = await shrunk(WITH_TABLE, sides, { grammar, lanes: [sides, sides, sides] })

@@ -43,7 +43,7 @@ export interface Reduction {
 interface FailedRemoval {
   /** Example: `without DELETE FROM t0`. */
   readonly what: string
-  /** Example: `both sides agree`. */
+  /** Example: `this mismatch does not occur`. */
   readonly instead: string
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { maskResult, requireEvidence } from '../../../../src/report/command-result.js'
+import { formatRows } from '../../../../src/report/console/summary-layout.js'
 import { createMasker } from '../../../../src/report/mask.js'
 
 test.each([
@@ -16,4 +17,12 @@ test.each([
 test('masks a secret that the server quotes', () => {
   const result = { exitCode: 1, conclusion: 'got hunter2-x', rows: [['a', ['hunter2-x']]] } as const
   expect(JSON.stringify(maskResult(result, createMasker(['hunter2-x'])))).not.toContain('hunter2')
+})
+
+test('a row keeps its indentation, and escapes a line break', () => {
+  const layout = { paint: (_: unknown, text: string) => text, columns: Infinity }
+  expect(formatRows([['evidence', ['got  1', '     then\nmore']]], layout)).toEqual([
+    'evidence  got  1',
+    '               then\\nmore',
+  ])
 })
