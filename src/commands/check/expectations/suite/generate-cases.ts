@@ -30,7 +30,7 @@ const SEQUENTIAL_CASES_MAX = 16
 /** Concurrent and large cases take seconds each. */
 const EXPENSIVE_CASES = 1
 const CANDIDATES_PER_CASE = 3
-/** How many cases with other combinations a suite gets for each case of basics. */
+/** How many cases with other combinations a suite gets for each case of basics. A list without basics gets one. */
 const REST_PER_BASIC_CASE = 0.08
 
 export function nameSmokeCases(plans: readonly Plan[], seed: bigint): SuiteCase[] {
@@ -72,7 +72,7 @@ export function generateCases(
   const fitting = random.filter((one) => countStatements(one) <= budget.max)
   return [
     ...basics,
-    ...listed.slice(0, Math.ceil(basics.length * REST_PER_BASIC_CASE)),
+    ...listed.slice(0, Math.max(1, Math.ceil(basics.length * REST_PER_BASIC_CASE))),
     ...selectByFeatures(fitting.length > 0 ? fitting : random, wanted, budget),
     ...listFixedCases(workload, { seed, context }),
   ]
