@@ -112,9 +112,14 @@ if ('reason' in postgres) {
     expect(code).toBe(0)
   })
 
-  test("columns that are named like DuckDB's keywords are compared", async () => {
-    const script = `CREATE TABLE tides (at timestamp, lambda integer);
-      INSERT INTO tides (at, lambda) VALUES ('2026-05-01 08:00', 1); SELECT lambda FROM tides;`
+  test("columns of a psql session that are named like DuckDB's keywords are compared", async () => {
+    const script = [
+      'CREATE TABLE tides (at timestamp, lambda integer)',
+      "INSERT INTO tides (at, lambda) VALUES ('2026-05-01 08:00', 1)",
+      'SELECT lambda FROM tides',
+    ]
+      .map((sql) => `bay=# ${sql};\n`)
+      .join('')
     const { code, stdout } = await runOn(script, ['replay', 'tides.sql', '--subject', url])
     expect(stdout).toMatch(/0 findings after .*3 statements/s)
     expect(code).toBe(0)

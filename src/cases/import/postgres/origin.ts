@@ -4,8 +4,10 @@ export interface Origin {
   readonly isPostgres: boolean
   /** Whether DuckDB accepts the input as written. Only its clock and random defaults are replaced. */
   readonly isDuckDB?: boolean
-  /** Whether the input is a script for either dialect, and not a trace or a log. */
+  /** A script for either dialect keeps its names as written, because stored reduction journals are keyed by its SQL. */
   readonly isScript?: boolean
+  /** A session of psql may have names that are keywords of DuckDB. It may also have DuckDB's SQL, depending on the server. */
+  readonly hasPsqlPrompt?: boolean
   /** Leaves clocks and random values as they are, for a case that compares only the nodes of a cluster. */
   readonly keepsVolatile?: boolean
   /** The caller restores the omitted foreign keys, so they are not reported. */
@@ -32,6 +34,7 @@ export function detectOrigin(script: string): Origin {
   const altered = [...script.matchAll(ALTER_TABLE)].map(([, name = '']) => name.toLowerCase())
   return {
     isPostgres: POSTGRES_MARKERS.some((marker) => marker.test(script)),
+    hasPsqlPrompt: /^[\w.@:-]+=[*!?]?[#>] /m.test(script),
     alteredTables: new Set(altered),
   }
 }

@@ -189,7 +189,8 @@ export class Translator {
       return [`writes in a WITH clause, which the reference cannot run ${LIMITATION}`]
     if (this.origin.isPostgres && !this.origin.keepsVolatile && writesRandomRows(source.tree))
       return ['stores a random value in each row, so the sides would differ']
-    quoteNames(source, this.origin.isPostgres)
+    if (this.origin.isPostgres || this.origin.hasPsqlPrompt || !this.origin.isScript)
+      quoteNames(source, this.origin.isPostgres)
     rewriteExpressions(source, types)
     if (this.origin.isPostgres || this.origin.isScript) rewriteRowSources(source)
     if (this.origin.isPostgres) keepPostgresSemantics(source, tables)
