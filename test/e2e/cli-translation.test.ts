@@ -116,7 +116,7 @@ if ('reason' in postgres) {
     const script = [
       'CREATE TABLE tides (at timestamp, lambda integer)',
       "INSERT INTO tides (at, lambda) VALUES ('2026-05-01 08:00', 1)",
-      'SELECT lambda FROM tides',
+      'SELECT * FROM tides',
     ]
       .map((sql) => `bay=# ${sql};\n`)
       .join('')

@@ -8,7 +8,7 @@ import { mismatchesIn } from '../../../../src/core/verdict.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { DONE, evidenceOf, failed } from '../evidence.js'
 
-const COMMIT = statement('INSERT INTO m.ducklake_snapshot VALUES (1); COMMIT')
+const COMMIT = statement('INSERT INTO m.ducklake_snapshot VALUES (0); COMMIT')
 const PLAN = [COMMIT, COMMIT, COMMIT]
 const answers = PLAN.map(() => ({ outcomes: [DONE] }))
 
